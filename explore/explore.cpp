@@ -281,6 +281,7 @@ std::optional<double> chance_to_decide(const Scenario& scenario, std::uint32_t r
   }
   if (deployment.has_liars()) throw std::invalid_argument("--rounds needs a scenario without Byzantine nodes");
   ExploreOptions options;
+  if (go_on) options.go_on = [&](const SearchResult& so_far) { return go_on(so_far.states); };
   options.use_partial_order = false;
   return with_fitting_options(options, [&](const ExploreOptions& fitting) {
     SystemStates states(s, deploy_for_search(s), fitting);
@@ -291,6 +292,7 @@ std::optional<double> chance_to_decide(const Scenario& scenario, std::uint32_t r
 std::optional<Prevention> prevent(const Scenario& scenario, const std::string& property, bool has_luck,
                                   const std::function<bool(std::uint64_t)>& go_on) {
   ExploreOptions options;
+  if (go_on) options.go_on = [&](const SearchResult& so_far) { return go_on(so_far.states); };
   options.has_luck = has_luck;
   options.use_symmetry = options.use_partial_order = false;
   const Scenario s = with_simple_links(scenario, options.faults);

@@ -12,7 +12,7 @@ namespace {
 constexpr std::string_view saved_search_name = "Faultline search ";
 
 std::optional<SavedHead> saved_head_of(const std::string& path) {
-  if (path.empty() || !std::filesystem::exists(path)) return {};
+  if (!has_saved_search(path)) return {};
   SavedFile file(path, "rb");
   return read_saved_head(file);
 }
@@ -39,6 +39,10 @@ int read_saved_version(SavedFile& file) {
 }
 
 }  // namespace
+
+bool has_saved_search(const std::string& file) {
+  return std::filesystem::exists(file) && !(std::filesystem::is_regular_file(file) && std::filesystem::is_empty(file));
+}
 
 SavedHead read_saved_head(SavedFile& file) {
   SavedHead head;

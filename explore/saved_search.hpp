@@ -19,6 +19,8 @@ struct SavedHead {
   bool has_checksum() const { return version >= 4; }
 };
 
+/// Whether there is something to resume. An empty file, as from mktemp, is a place for a new search.
+bool has_saved_search(const std::string& file);
 /// Reads the beginning of a file. Throws std::runtime_error if it is no search, or one of an unknown version.
 SavedHead read_saved_head(SavedFile&);
 /// Throws std::runtime_error unless the file ends with its checksum.

@@ -288,7 +288,7 @@ class Search : Visited {
     if (options_.file.empty()) return false;
     if (const OutputFile trial(options_.file); trial.problem())  // now, and not after hours
       throw std::runtime_error(*trial.problem());
-    has_old_file_ = std::filesystem::exists(options_.file);
+    has_old_file_ = has_saved_search(options_.file);
     if (options_.begins_anew || !has_old_file_) return false;
     SavedFile file(options_.file, "rb");
     const SavedHead head = read_saved_head(file);

@@ -1,6 +1,7 @@
 #include "explore/steps.hpp"
 
 #include <algorithm>
+#include <system_error>
 
 #include "check/judge.hpp"
 #include "explore/step_choices.hpp"
@@ -18,9 +19,10 @@ std::uint64_t memory_of(const Outcome& o) {
   return sizeof(std::vector<Outcome>) + sizeof o + 8 * (o.sent.size() + o.seen.size() + o.draws.size());
 }
 
-}  // namespace
-
-std::vector<std::vector<WorkloadRequest>> requests_of(Scenario s, const Deployment& deployment) {
+/// Throws a std::system_error with std::errc::interrupted if `go_on` ends the run, because no search can begin then.
+std::vector<std::vector<WorkloadRequest>> collect_requests(Scenario s, const Deployment& deployment,
+                                                           const std::function<bool(const SearchResult&)>& go_on) {
+  constexpr std::uint64_t events_between_polls = 1 << 17;  // a few hundredths of a second
   s.faults.clear();
   s.schedule = {};
   // A client that waits for an answer must get to its next request. Only an endless workload needs the end of the run.
@@ -30,10 +32,19 @@ std::vector<std::vector<WorkloadRequest>> requests_of(Scenario s, const Deployme
     s.until += std::chrono::seconds(10);
   }
   std::vector<WorkloadRequest> all;
-  Simulator(s, deployment, {.requests = &all}).run();
+  Simulator run(s, deployment, {.requests = &all});
+  for (std::uint64_t events = 1; run.step(); ++events)
+    if (events % events_between_polls == 0 && go_on && !go_on({}))
+      throw std::system_error(std::make_error_code(std::errc::interrupted));
   std::vector<std::vector<WorkloadRequest>> by_process(s.processes.count);
   for (WorkloadRequest& r : all) by_process[index(r.process)].push_back(std::move(r));
   return by_process;
+}
+
+}  // namespace
+
+std::vector<std::vector<WorkloadRequest>> requests_of(Scenario s, const Deployment& deployment) {
+  return collect_requests(std::move(s), deployment, {});
 }
 
 // ---- states -----------------------------------------------------------------------------------------
@@ -47,7 +58,7 @@ std::size_t LocalState::due_timers() const {
 Steps::Steps(const Scenario& s, const Deployment& deployment, const ExploreOptions& options, Histories& histories)
     : deployment_(deployment),
       signatures_(s.seed, s.protocol.signatures),
-      requests_(requests_of(s, deployment)),
+      requests_(collect_requests(s, deployment, options.go_on)),
       keeps_disks_(options.faults.restarts > 0 || has_invariants_to_check(deployment)),
       has_luck_(options.has_luck),
       keeps_clocks_(options.keeps_clocks),

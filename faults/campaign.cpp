@@ -109,12 +109,11 @@ class Campaign {
 
   FuzzReport run() {
     while (!is_over()) {
-      if (is_late() && !last_run_) last_run_ = std::min(given_, report_.runs + 1);
       while (may_give()) {
         workers_.give(given_, codec::encode(planner_.plan(given_)));
         ++given_;
       }
-      for (Answer& answer : workers_.wait(std::chrono::milliseconds(100))) take(std::move(answer));
+      for (Answer& answer : wait_for_answers()) take(std::move(answer));
       for (auto next = answers_.find(report_.runs); next != answers_.end() && !found_enough();
            next = answers_.find(report_.runs)) {
         count(next->second.answer, next->second.outcome, next->second.known);
@@ -124,6 +123,7 @@ class Campaign {
     }
     report_.seconds = elapsed();
     report_.interrupted = is_stopped();
+    report_.has_overdue_run = !found_enough() && report_.runs < most_runs() && report_.seconds > 2 * last_counted_at_;
     if (target_.why_missed != nullptr && report_.bugs.empty() && report_.known.empty())
       report_.missed_servers = target_.why_missed(first_servers_, was_server_hit_);
     return report_;
@@ -136,8 +136,6 @@ class Campaign {
     std::set<std::string> known{};  ///< their files
   };
 
-  /// When the time is over, the campaign waits only for the oldest run, because that one may hang.
-  std::optional<std::uint64_t> last_run_;
   double elapsed() const { return std::chrono::duration<double>(RealClock::now() - began_).count(); }
   bool is_stopped() const { return options_.stop && *options_.stop; }
   bool is_late() const {
@@ -153,11 +151,21 @@ class Campaign {
     return !options_.keep_going && ((!report_.bugs.empty() && !awaits_race) || report_.without_memory > 0);
   }
   std::uint64_t most_runs() const { return options_.runs + (options_.storms_are_extra ? report_.storms : 0); }
-  bool is_over() const {
-    return found_enough() || is_stopped() || (last_run_ && report_.runs >= *last_run_) || report_.runs == most_runs();
-  }
+  bool is_over() const { return found_enough() || is_stopped() || is_late() || report_.runs == most_runs(); }
   bool may_give() const {
     return given_ < most_runs() && !is_late() && planner_.may_plan(given_) && workers_.wants_more();
+  }
+
+  /// Before it passes on the error of a worker, FuzzOptions::progress gets the results so far, marked as interrupted.
+  std::vector<Answer> wait_for_answers() {
+    try {
+      return workers_.wait(std::chrono::milliseconds(100));
+    } catch (const std::runtime_error&) {
+      report_.seconds = elapsed();
+      report_.interrupted = true;
+      if (options_.progress) options_.progress(report_);
+      throw;
+    }
   }
 
   PlannedRun planned(std::uint64_t run) {
@@ -188,7 +196,8 @@ class Campaign {
   /// Adds the outcome of the next run to the report.
   void count(const Answer& answer, const RunOutcome& outcome, const std::set<std::string>& known) {
     const auto run = report_.runs++;
-    if (run == 0) report_.first_run_seconds = elapsed();
+    last_counted_at_ = elapsed();
+    if (run == 0) report_.first_run_seconds = last_counted_at_;
     if (answer.how == Answer::How::Done) {
       report_.tried.add(outcome.tried);
       report_.snapshots.add(outcome.snapshots);
@@ -270,6 +279,7 @@ class Campaign {
   const FuzzOptions& options_;
   const RealClock::time_point began_ = RealClock::now();
   RealClock::time_point last_progress_ = began_;
+  double last_counted_at_ = 0;  // in seconds since `began_`
   const TargetDescription& target_;
   SearchPlanner planner_;
   WorkerPool& workers_;

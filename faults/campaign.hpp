@@ -48,7 +48,7 @@ struct FuzzReport {
   std::uint64_t cut = 0;             ///< runs that are not idle, but have reached the limit of events
   std::vector<OpenRuns> open{};      ///< these runs are neither idle nor cut
   std::map<std::string, std::uint64_t> gaps{};  ///< the number of runs that had each of RunFacts::gaps
-  std::string missed_servers{};                 ///< why_servers_were_missed(), if machines had no failure
+  std::string missed_servers{};                 ///< what never happened, if there was no failure
   SnapshotUsage snapshots{};
   std::map<std::string, std::uint64_t> known{};  ///< the number of runs with each known failure, by its file
   std::uint64_t only_known = 0;                  ///< runs whose failures are all known
@@ -60,7 +60,8 @@ struct FuzzReport {
   std::uint64_t served = 0;                      ///< other runs with an indication
   std::vector<KilledLoop> killed_loops{};        ///< in the first run that had any
   Recipe recipe_of_killed_loops{};
-  std::string unchecked{};  ///< the first Trial::unchecked
+  std::string unchecked{};       ///< the first Trial::unchecked
+  bool has_overdue_run = false;  ///< the run that was abandoned at the end had taken most of the time, and may hang
 };
 
 /// Whether the runs prove too little to pass: none could have violated a property, one property can never be decided,

@@ -24,6 +24,15 @@ ShrinkEffort shrink_effort_for(const RunCost& cost) {
   return {.other_seeds = 2, .early_seeds = 1, .resolution = 10ms, .run_fraction = 20, .idle_tenths = {9, 5}};
 }
 
+/// Returns nothing if `stop` may have cut the run short.
+std::optional<RealTrial> try_until_stopped(const Scenario& scenario, TrialOptions options,
+                                           const std::atomic<bool>* stop) {
+  options.stop = stop;
+  RealTrial trial = try_with_course(scenario, std::move(options));
+  if (stop != nullptr && *stop) return {};
+  return trial;
+}
+
 }  // namespace
 
 std::optional<ObservedFailure> find_observed_failure(const Scenario& scenario, const RealTrial& trial,
@@ -227,7 +236,7 @@ std::optional<RealTrial> ShrinkDriver::execute(const Scenario& scenario, Start s
     return !is_stopped() && (may_be_late || !is_late());
   };
   std::optional<RealTrial> trial;
-  if (runs_in_process()) trial = try_with_course(scenario, trial_options());
+  if (runs_in_process()) trial = try_until_stopped(scenario, trial_options(), options_.stop);
   else if (runner_ && start == Start::Snapshot && mismatches_ == 0)
     trial = runner_->run(scenario, branch_points(scenario), goes_on);
   else trial = try_isolated(target_, scenario, trial_options(), goes_on);
@@ -245,10 +254,12 @@ void ShrinkDriver::keep(ObservedFailure run) {
 std::optional<RealTrial> try_isolated(const TargetDescription& target, const Scenario& scenario,
                                       const TrialOptions& options, const std::function<bool()>& goes_on) {
   if (target.uses_host_processes) return try_real_programs(scenario, options, goes_on);
-  const Trial trial = try_in_worker(scenario, options);  // a crashed worker reports no times, so any fault may matter
-  return RealTrial{.failures = trial.failures,
-                   .times = std::vector(trial.failures.size(), scenario.until),
-                   .events = trial.counts.events,
+  const auto trial = try_in_worker(scenario, options, goes_on);
+  if (!trial) return {};
+  return RealTrial{.failures = trial->failures,
+                   // A crashed worker reports no times, so any fault may matter.
+                   .times = std::vector(trial->failures.size(), scenario.until),
+                   .events = trial->counts.events,
                    .had_effect = std::vector(scenario.faults.size(), true),
                    .course = RealCourseWatch(scenario).course};
 }

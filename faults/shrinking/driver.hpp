@@ -144,8 +144,7 @@ class ShrinkDriver {
   std::uint64_t mismatches_ = 0;
 };
 
-/// Runs a scenario in a worker, so that it may crash or hang. Returns nothing if `goes_on` has ended the run, which is
-/// possible only for host processes.
+/// Runs a scenario in a worker, so that it may crash or hang. Returns nothing if `goes_on` has ended the run.
 std::optional<RealTrial> try_isolated(const TargetDescription&, const Scenario&, const TrialOptions&,
                                       const std::function<bool()>& goes_on);
 

@@ -78,22 +78,22 @@ std::optional<RealTrial> try_real_programs(const Scenario& scenario, const Trial
   return real_trial_in(answer_of_worker([&] { return codec::encode(try_with_course(scenario, wanted)); }, goes_on));
 }
 
-Trial try_in_worker(const Scenario& scenario, const TrialOptions& options, const WorkLimits& limits) {
+std::optional<Trial> try_in_worker(const Scenario& scenario, const TrialOptions& options,
+                                   const std::function<bool()>& goes_on) {
   const SharedWithForks<std::uint64_t> events;
   TrialOptions counting = options;
   counting.after_event = [&](const Simulator& run) {
     *events = run.counts().events;
     if (options.after_event) options.after_event(run);
   };
-  Workers one(1, [&](std::string_view) { return codec::encode(try_scenario(scenario, counting).failures); }, limits);
-  one.give(0, {});
-  std::vector<Answer> answers;
-  while (answers.empty()) answers = one.wait(std::chrono::milliseconds(100));
-  if (is_refused_by_system(answers.front())) throw LackOfMemory(answers.front().text);
+  Workers one(1, [&](std::string_view) { return codec::encode(try_scenario(scenario, counting).failures); });
+  const auto answer = ask_worker(one, {}, goes_on);
+  if (!answer) return {};
+  if (is_refused_by_system(*answer)) throw LackOfMemory(answer->text);
   Trial trial;
   trial.counts.events = *events;
-  if (answers.front().how != Answer::How::Done) trial.failures = {failure_of(answers.front())};
-  else trial.failures = codec::decode<std::vector<Failure>>(answers.front().text).value();
+  if (answer->how != Answer::How::Done) trial.failures = {failure_of(*answer)};
+  else trial.failures = codec::decode<std::vector<Failure>>(answer->text).value();
   return trial;
 }
 

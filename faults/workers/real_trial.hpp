@@ -45,6 +45,7 @@ std::optional<RealTrial> try_real_programs(const Scenario&, const TrialOptions&,
 
 /// Tries the scenario in a worker, so that a run which ends its process gives a failure (CRASH, HANG, MEMORY).
 /// Throws LackOfMemory if the system gives the worker less memory than its limit.
-Trial try_in_worker(const Scenario&, const TrialOptions& = {}, const WorkLimits& = {});
+/// Returns nothing if `goes_on` has ended the run.
+std::optional<Trial> try_in_worker(const Scenario&, const TrialOptions&, const std::function<bool()>& goes_on);
 
 }  // namespace faultline

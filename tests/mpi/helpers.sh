@@ -58,6 +58,7 @@ same_campaign() {
 expect_verdict() { grep -q "$1" "$work/out" || fail "found no '$1'"; }
 replay_exactly() {
   local again=0
+  rm -f "$work/again.json"  # it may be a saved failure
   "$faultline" replay "$work/r" --trace "$work/trace" --to-scenario "$work/again.json" \
     >"$work/replay" 2>"$work/replay.err" || again=$?
   ((again == ${1:-0})) || fail "the replay has exit code $again"

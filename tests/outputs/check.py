@@ -12,6 +12,7 @@ import sys
 import tempfile
 import xml.parsers.expat
 
+import limits
 import stories
 import table
 import trials
@@ -76,7 +77,8 @@ def main(part, program):
     start = [os.path.abspath(program)]
     outputs, declared, whole_stories = [], set(), stories.PROGRAMS
     if part == "simulator":
-        outputs, declared, whole_stories = table.SIMULATOR, paths_of_simulator(start[0]), stories.SIMULATOR
+        outputs, declared = table.SIMULATOR, paths_of_simulator(start[0])
+        whole_stories = stories.SIMULATOR + limits.SIMULATOR
         declared -= {(output.command, output.option) for output in table.MACHINES}
     elif part == "machines":
         with tempfile.TemporaryDirectory() as folder:
@@ -84,7 +86,7 @@ def main(part, program):
         if ran.code == 2 and "machines cannot run" in ran.err:
             print("skipped:", ran.err)
             return 77
-        outputs, whole_stories = table.MACHINES, []
+        outputs, whole_stories = table.MACHINES, limits.MACHINES
         declared = paths_of_simulator(start[0]) & {(output.command, output.option) for output in outputs}
     elif part == "ranks":
         os.environ.update(OMPI_ALLOW_RUN_AS_ROOT="1", OMPI_ALLOW_RUN_AS_ROOT_CONFIRM="1")

@@ -8,8 +8,8 @@ import subprocess
 import time
 import xml.dom.minidom
 
-from place import GOOD, HISTORY, LARGE, NAME, STORE, TEXT, TRACE, Place, expect, expect_text
-from trials import LOST, OLD, expect_form
+from place import BAD, GOOD, HISTORY, LARGE, NAME, RELEASE, STORE, TEXT, TRACE, Place, expect, expect_text
+from trials import LOST, expect_form
 
 
 def a_forgotten_name_eats_no_input(place):
@@ -41,9 +41,25 @@ def scripts_may_write_json_twice(place):
     for _ in range(2):
         place.works(["run", STORE, "--history", "clients.json", "--trace", "trace.json"])
         place.works(["export", "trace.json", "--format", "perfetto", "--out", "perfetto.json"])
-    (place / "result.json").write_bytes(place.works(["run", GOOD, "--json"]).out)
-    place.works(["export", TRACE, "--format", "perfetto", "--out", "result.json"])
     place.works(["run", GOOD, "--trace", "/dev/null", "--series", "/dev/null"])
+
+
+def each_format_replaces_itself_and_no_other_kind(place: Place) -> None:
+    place.write("register.json", json.dumps({"processes": 3, "protocol": "ReadImposeWriteMajority", "until": "1s",
+                                             "workload": [{"request": "Write", "by": 0, "at": 0}]}))
+    lines = [["run", "register.json", "--history", "history." + ending] for ending in ("edn", "jsonl", "log")]
+    lines += [["export", TRACE, "--format", form, "--out", form] for form in ("events", "shiviz", "mermaid")]
+    for line in lines + lines:
+        place.works(line)
+    shutil.copy(RELEASE / "tiny.trace", place / "old.trace")
+    shutil.copy(RELEASE / "tiny.jsonl", place / "old.jsonl")
+    place.works(["run", GOOD, "--trace", "old.trace", "--series", "series.csv"])
+    place.works(["export", TRACE, "--out", "old.jsonl"])
+    place.refuses(["run", STORE, "--operations", "series.csv"], LOST)
+    place.refuses(["run", STORE, "--history", "old.jsonl"], LOST)
+    place.refuses(["export", TRACE, "--out", "history.jsonl"], LOST)
+    place.works(["shrink", BAD, "--out", "small.json"])
+    place.refuses(["shrink", BAD, "--out", "small.json"], "is a saved failure")
 
 
 def a_folder_and_a_default_name_are_guarded(place):
@@ -52,6 +68,8 @@ def a_folder_and_a_default_name_are_guarded(place):
     place.write("all/b.json", "")
     place.refuses(["report", "all", "--out", "all/b.json"], "is an input, and " + LOST)
     place.refuses(["run", "all", "--junit", "all/b.json"], "is an input, and " + LOST)
+    place.write("middle.html", "<h1>Mine</h1>")
+    place.refuses(["report", "middle.json"], LOST)
     (place / "base.html").symlink_to("base.json")
     place.refuses(["report", "base.json"], LOST)
 
@@ -63,7 +81,7 @@ def a_script_is_an_input(place):
 
 
 def a_refused_export_leaves_the_old_file(place):
-    (place / "old").write_bytes(OLD)
+    place.works(["export", TRACE, "--out", "old"])
     place.fails(["export", TRACE, "--format", "tla", "--out", "old"], "specification")
     (place / "cut").write_bytes((place / TRACE).read_bytes()[:-8])
     place.fails(["export", "cut", "--out", "old"], "is unchanged")
@@ -183,7 +201,7 @@ def a_terminal_is_told_of_compiling(place: Place) -> None:
 
 
 SIMULATOR = [a_forgotten_name_eats_no_input, scripts_may_write_json_twice, a_folder_and_a_default_name_are_guarded,
-             results_and_scripts_are_not_replaced,
+             results_and_scripts_are_not_replaced, each_format_replaces_itself_and_no_other_kind,
              a_script_is_an_input, a_refused_export_leaves_the_old_file,
              a_killed_run_leaves_its_trace_and_the_old_one, messages_show_text, a_terminal_gets_only_our_colours]
 PROGRAMS = [the_log_of_a_program_stays_text, a_terminal_is_told_of_compiling]

@@ -11,7 +11,7 @@ class Output(NamedTuple):
     target: str  # its ending says what it must be
     words: list  # the arguments; the first one is an input
     more_inputs: tuple = ("base.json",)
-    kind: str = "file"  # or scenario, resumed, failures, recordings, logs, folder
+    kind: str = "file"  # or failure, resumed, failures, recordings, logs, folder
     further: tuple = ()  # makes a resumed file grow
     has_json: bool = False
     is_alone: bool = False  # the command has no other output with these arguments
@@ -40,14 +40,14 @@ SIMULATOR = FUZZ_OUTPUTS + SWEEP_OUTPUTS + [
     Output("run", "--history", "out.svg", [STORE]),
     Output("run", "--junit", "out.xml", [BAD, GOOD], (GOOD, "base.json"), has_json=True),
     Output("replay", "--trace", "out.trace", ["recorded"], RECORDED, has_json=True),
-    Output("replay", "--to-scenario", "out.json", ["recorded"], RECORDED, kind="scenario"),
+    Output("replay", "--to-scenario", "out.json", ["recorded"], RECORDED),
     Output("report", "--out", "out.html", [BAD, TRACE, "recorded"], (TRACE, "base.json", *RECORDED)),
     Output("export", "--out", "out.jsonl", [TRACE], ()),
-    Output("export", "--out", "out.json", [TRACE, "--format", "scenario"], (), kind="scenario"),
+    Output("export", "--out", "out.json", [TRACE, "--format", "scenario"], ()),
     Output("history check", "--svg", "out.svg", [HISTORY, "--model", "register"], (), has_json=True),
-    Output("shrink", "--out", "out.json", [BAD], kind="scenario"),
+    Output("shrink", "--out", "out.json", [BAD], kind="failure"),
     Output("explain", "--markdown", "out.md", [BAD]),
-    Output("explain", "--passing", "out.json", [BAD, "--set", "network={}", "--set", REPLAY], kind="scenario"),
+    Output("explain", "--passing", "out.json", [BAD, "--set", "network={}", "--set", REPLAY]),
     Output("explore", "--save", "out.search", [LARGE, "--no-reductions", "--threads", "1", "--memory", "1"],
            kind="resumed"),
     Output("explore", "--out", "found", [BAD, "--threads", "1"], kind="failures", has_json=True),

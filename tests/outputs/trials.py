@@ -4,10 +4,12 @@ import gzip
 import io
 import json
 import os
+import pathlib
 import re
 import stat
 import xml.dom.minidom
 
+from foreign import FOREIGN
 from place import Place, expect, expect_text
 from table import Output
 
@@ -60,16 +62,26 @@ def is_written_as_text(place, output):
 
 def replaces_the_file_behind_a_link(place, output):
     """A reader that has the old file open, as the hard link has, sees nothing of the new one."""
-    (place / "real").write_bytes(OLD)
+    (place / "real").touch()
     (place / "real").chmod(0o640)
     os.link(place / "real", place / "old")
     (place / output.target).symlink_to("real")
-    for _ in ("over an unknown file", "over its own"):
+    for _ in ["over an empty file"] + ["over its own"] * (output.kind != "failure"):
         place.works(output.line())
         expect_form((place / "real").read_bytes(), output.target)
     expect((place / output.target).is_symlink(), "the link was replaced")
     expect(stat.S_IMODE((place / "real").stat().st_mode) == 0o640, "the mode has changed")
-    expect((place / "old").read_bytes() == OLD, "the old file was written in place")
+    expect((place / "old").read_bytes() == b"", "the old file was written in place")
+
+
+def reason_to_keep(output: Output) -> str:
+    return "cannot be resumed|is not a checkpoint|" + LOST if output.kind == "resumed" else LOST
+
+
+def keeps_the_files_of_others(place: Place, output: Output) -> None:
+    for data in (OLD, *FOREIGN.get(pathlib.Path(output.target).suffix, [])):
+        (place / output.target).write_bytes(data)
+        place.refuses(output.line(), reason_to_keep(output))
 
 
 def writes_to_devices(place, output):
@@ -84,17 +96,15 @@ def writes_to_devices(place, output):
 
 def stays_on_a_full_disk(place, output):
     full = "File too large|cannot be written"
-    if output.kind == "resumed":
-        place.works(output.line())
-    else:
+    if output.kind != "resumed":
         place.fails(output.line(), full, most_bytes=16)
-    if output.kind in ("file", "scenario"):
-        (place / output.target).write_bytes(OLD)
-    place.fails([*output.line(), *output.further], full, most_bytes=16)
+    if output.kind in ("file", "resumed"):
+        place.works(output.line())
+        place.fails([*output.line(), *output.further], full, most_bytes=16)
 
 
 def stays_if_an_input_is_missing(place, output):
-    (place / output.target).write_bytes(OLD)
+    place.works(output.line())
     (place / output.words[0]).rename(place / "elsewhere")
     place.fails(output.line(), ".")
 
@@ -121,19 +131,12 @@ def is_no_input_by_another_name(place, output):
 
 def keeps_recordings_and_failures(place, output):
     place.refuses(output.line("recorded/rank-1.recording"), LOST)
-    if output.kind != "scenario":
-        place.refuses(output.line("failure.json"), LOST)
-        return
-    failure = (place / "failure.json").read_bytes()
-    ran = place.call(output.line("failure.json"))
-    expect((place / "failure.json").read_bytes() == failure, "the saved failure was replaced")
-    expect(ran.code == 2 and "the scenario is in failure-2.json" in ran.err, f"exit code {ran.code}: {ran.err}")
-    expect_form((place / "failure-2.json").read_bytes(), "failure-2.json")
+    place.refuses(output.line("failure.json"), reason_to_keep(output))
 
 
 def keeps_programs_and_disks(place, output):
     for name in ("program.wasm", "recorded/rank-0.disk"):
-        place.refuses(output.line(name), LOST)
+        place.refuses(output.line(name), reason_to_keep(output))
 
 
 def keeps_earlier_failures(place, output):
@@ -153,6 +156,9 @@ def keeps_earlier_recordings(place, output):
     place.refuses(output.line("recorded"), LOST)
     place.refuses([*output.line("recorded"), "--unrecorded"], LOST)
     place.refuses([*output.line(), "--trace", output.target + "/rank-0.recording"], LOST)
+    (place / "mine").mkdir()
+    (place / "mine/rank-0.json").write_bytes(OLD)
+    place.refuses(output.line("mine"), LOST)
     place.works([*output.line(), "--trace", output.target + "/run.trace"])
     place.refuses(output.line(), LOST)
 
@@ -161,8 +167,11 @@ def replaces_only_logs(place: Place, output: Output) -> None:
     log = place / output.target / "db.log"
     log.parent.mkdir()
     log.write_bytes(OLD)
+    place.refuses(output.line(), LOST)
+    earlier = b"[    0.500000s] a line of an earlier run\n"
+    log.write_bytes(earlier)
     place.works(output.line())
-    expect(log.read_bytes() != OLD, "the earlier log was not replaced")
+    expect(log.read_bytes() != earlier, "the earlier log was not replaced")
     log.unlink()
     log.symlink_to(place / output.words[0])
     place.refuses(output.line(), LOST)
@@ -191,8 +200,8 @@ def trials_of(output, is_on_ranks):
         everywhere += [keeps_earlier_failures]
     else:
         everywhere += [is_no_input, keeps_recordings_and_failures]
-        alone += [is_no_input_by_another_name, keeps_programs_and_disks]
-    if output.kind in ("file", "scenario"):
+        alone += [is_no_input_by_another_name, keeps_programs_and_disks, keeps_the_files_of_others]
+    if output.kind in ("file", "failure"):
         everywhere += [replaces_the_file_behind_a_link]
         alone += [writes_to_devices]
         if output.command not in ("report", "run") or output.option not in ("--out", "--junit"):

@@ -54,6 +54,12 @@ class Command(User):
         self.type("mkdir -p regressions/old && touch regressions/README.md && FAULTLINE=./fake ./ci.sh")
         self.type("touch regressions/old/a.json && FAULTLINE=./fake ./ci.sh", 1)
 
+    def test_the_script_keeps_the_failures_of_earlier_jobs(self):
+        self.new("scenario", "keeps")
+        self.type("""printf '#!/bin/sh\\ntest "$1" != report' >fake; chmod +x fake""")
+        self.type("mkdir -p results/failures && touch results/failures/a.json results/run.html")
+        self.type("FAULTLINE=./fake ./ci.sh && test -e results/failures/a.json && test ! -e results/run.html")
+
     def test_wrong_words_are_refused(self):
         for words, text in [("", "needs a KIND"), ("server", "needs a NAME"), ("protcol a", 'did you mean "protocol"'),
                             ("scenario a/b", "is a path"), ("scenario 'a b'", "cannot be a name"),

@@ -92,6 +92,13 @@ cpp && folder in rank && code_of($0) ~ /<regex>|std::[a-z_]*regex/ &&
   report("regex", "pass values instead of parsing a message; tools/trace/stored_notes.hpp reads the notes of a trace")
 }
 
+# These files write to a declared output, or into a directory of our own.
+cpp && folder ~ /^(tools|machines)$/ && code_of($0) ~ /std::o?fstream|OutputFile[ >]|fopen *\(|O_TRUNC/ &&
+  FILENAME !~ /^tools\/(load\/(write|save_scenario)|run\/trace_output|sweep\/sweep_output|command\/(export|new))\./ &&
+  FILENAME !~ /^machines\/(images\/|pack\/tar_archive|run\/machine_outputs)/ {
+  report("unguarded-write", "use write_file(), which replaces only our own output (tools/load/output_guard.hpp)")
+}
+
 keeps_determinism {
   code = code_of($0)
   if (code ~ /unordered_/) report("unordered", "its order differs between libraries: use map or set")

@@ -57,12 +57,14 @@ def test_a_fault_after_the_violating_record_can_be_decisive():
 
 
 def test_the_timeline_has_an_earlier_read_of_the_lost_value():
-    text = faultline("explain", str(ROOT / "scenarios/outside/read-impose-write-majority-forgets.json"), "--for", "1ns")
+    text = faultline("explain", str(ROOT / "scenarios/outside/read-impose-write-majority-forgets.json"),
+                     "--no-branching")
     assert "process 1 indicates ReadReturn{value:item 0.1}" in on_one_line(text), text
 
 
 def test_an_acknowledgement_loses_no_value():
-    text = faultline("explain", str(ROOT / "scenarios/outside/all-ack-uniform-reliable-broadcast.json"), "--for", "1ns")
+    text = faultline("explain", str(ROOT / "scenarios/outside/all-ack-uniform-reliable-broadcast.json"),
+                     "--no-branching")
     assert "is violated" in text and "unacknowledged" not in text, text
 
 

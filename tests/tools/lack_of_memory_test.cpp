@@ -88,7 +88,7 @@ TEST_CASE("a worker that the system kills, or that a library aborts for memory, 
 TEST_CASE("a handler that kills its own worker is still a crash") {
   const Folder folder;
   const std::string file = folder.write("s.json", clumsy_scenario(GENERATE("kill", "raise"), "start"));
-  const Ran ran = call_hungry({"shrink", file, "--for", "1ms", "--out", folder / "small.json"});
+  const Ran ran = call_hungry({"shrink", file, "--out", folder / "small.json"});
   CHECK(ran.code == 0);
   CHECK_THAT(ran.out, Contains("CRASH: ended by the signal Killed"));
 }

@@ -107,6 +107,13 @@ std::map<std::string, LimitTrial> limit_trials(const Folder& folder) {
         "/faults/0/every: found"}},
       {"requests in one second",
        {[=](N n) { return work(R"("every": "1ns", "count": )" + to_string(n)); }, "/workload/0: found"}},
+      {"repetitions by one process in one second",
+       {[=](N n) {
+          return service(R"(, "faults": [{"at": 0, "fault": "churn", "target": 0, "uptime": "1us", "downtime": "1us",)"
+                         R"("for": ")" +
+                         to_string(2 * n) + "us\"}]");
+        },
+        "/faults/0: found"}},
       {"timers with a period below 1 µs",
        {[=](N n) {
           return check(R"({"protocol": {"algorithm": "Raft", "parameters": {"Raft.heartbeat": "1ns"}},)"
@@ -137,13 +144,13 @@ std::map<std::string, LimitTrial> limit_trials(const Folder& folder) {
           return compose(project + "x-a: [" + times_over("$PART, ", n / part) + times_over("$ONE", n % part) + "]\n");
         },
         "16 MiB"}},
-      {"keys of a map in a Compose file",
+      {"entries of a map or list in a Compose file",
        {[=](N n) {
           std::string keys = "x-a:\n";
           for (N i = 0; i < n; ++i) keys += "  k" + to_string(i) + ": 1\n";
           return compose(project + keys);
         },
-        "5,000 keys"}},
+        "5,000 entries"}},
       {"entries in the indexes of an image",
        {[=, &folder](N n) {
           const std::string entry = R"({"platform": {"os": "windows"}})";

@@ -275,7 +275,7 @@ TEST_CASE("the story opens at the election that ended an outage, which fills the
 }
 
 TEST_CASE("the story opens at the fall of its headline, and tells an outage at its beginning", "[page_families]") {
-  const FamilyPage page = family_page("scenarios/outside/raft-forgets.json --for 1ns");  // without a decisive step
+  const FamilyPage page = family_page("scenarios/outside/raft-forgets.json --no-branching");
   CHECK_THAT(page.opening, Catch::StartsWith(page.headline + "\n1.443 s\t"));
   CHECK(page.lines.at(page.opening).at("window").at(0).get<double>() < 1.443e9);
   CHECK(page.lines.at(page.opening).at("window").at(1).get<double>() > 2.044e9);

@@ -129,7 +129,7 @@ TEST_CASE_METHOD(WithSweepFile, "a sweep appends in the encoding in which it rea
 TEST_CASE_METHOD(WithSweepFile, "no other output replaces the file of a sweep, however it was saved") {
   for (const std::string& text : {"# mine\n" + first, as_utf16(first, false), replaced(first, "([^,\n]+)", "\"$1\"")}) {
     const Ran ran = call("run scenarios/small.json --series " + folder.write("runs.csv", text));
-    CHECK_THAT(ran.err, Contains("contains sweep or model checking results"));
+    CHECK_THAT(ran.err, Contains("is not an earlier output of this kind"));
     CHECK((read(out) == text));
   }
 }

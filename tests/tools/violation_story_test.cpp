@@ -42,7 +42,7 @@ TEST_CASE("the page opens at the decisive step, or with the counter that fell an
   CHECK_THAT(branched.at("story").at(branched.at("opening").get<std::size_t>()).dump(),
              Catch::Contains("The decisive step: ") && Catch::Contains("Process 1 crashes"));
 
-  REQUIRE(call("report scenarios/outside/raft-forgets.json --for 1ns -o " + (folder / "page.html")).code == 0);
+  REQUIRE(call("report scenarios/outside/raft-forgets.json --no-branching -o " + (folder / "page.html")).code == 0);
   const nlohmann::json page = data_of(read(folder / "page.html"));
   CHECK(page.at("headline") == "The value of the counter fell from 107 to 23.");
   CHECK_THAT(page.at("story").at(page.at("opening").get<std::size_t>()).dump(),

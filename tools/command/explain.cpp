@@ -7,6 +7,7 @@
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/command_line/standby.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/explain/logged_run.hpp"
 #include "tools/explain/maintainer_report.hpp"
 #include "tools/explain/text.hpp"
@@ -41,9 +42,9 @@ class Explain final : public Command {
     options.argument(Argument::file("SCENARIO"), file_, "The failing scenario; - for stdin");
     options.option("--seed", Argument::number(), seed_, "Use this seed instead of the file's");
     add_set_option(options, sets_);
-    options.option("--for", Argument::time(), time_,
-                   "Search for the decisive step for at most this time. Default: 2min");
-    options.option("--markdown", Argument::output("OUT", Writes::File), markdown_,
+    add_time_limit_option(options, time_, "2min for the decisive step");
+    options.flag("--no-branching", skips_branching_, "Do not search for the decisive step");
+    options.option("--markdown", Argument::output("OUT", Writes::Markdown), markdown_,
                    "Write a report for a maintainer who does not have Faultline: versions, settings, steps, stacks and "
                    "logs");
     options.option("--passing", Argument::output("OUT", Writes::Scenario), passing_,
@@ -52,6 +53,7 @@ class Explain final : public Command {
 
   int run(Console& console) override {
     require(!file_.empty(), "explain needs a SCENARIO that violates a property");
+    require(passing_.empty() || !skips_branching_, "--passing cannot be combined with --no-branching");
     catch_crashes();
     const auto read = load_with_inputs(file_, sets_);
     if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) {
@@ -61,6 +63,7 @@ class Explain final : public Command {
     Scenario scenario = std::get<Loaded>(read).scenario;
     scenario.seed = seed_.value_or(scenario.seed);
     system_of(scenario).warn_before_run(scenario, console);
+    const TimeLimit limit(time_);
     const Interrupt interrupt;
     const auto leftovers = system_of(scenario).guard_workers();
     std::string trouble;
@@ -77,7 +80,7 @@ class Explain final : public Command {
     const auto goes_on = [] { return !Interrupt::asked(); };
     const explain::LoggedRun logged(scenario, goes_on);
     const explain::Run run = logged.explained();
-    if (!run.focus || !goes_on()) {
+    if (!run.focus) {
       complain(goes_on() ? file_name(file_) + " violates no property: there is nothing to explain" : "interrupted",
                console);
       return open_question;
@@ -91,7 +94,9 @@ class Explain final : public Command {
     console.out.flush();
 
     console.show_progress("branching the run");
-    const auto decisive = explain::find_decisive_step(run, time_.value_or(default_time), goes_on);
+    const auto decisive = skips_branching_ || !goes_on()
+                              ? std::nullopt
+                              : explain::find_decisive_step(run, time_.value_or(default_time), goes_on);
     console.show_progress("");
     if (decisive) explain::print_steps(explain::text_of(*decisive), console);
     console.out.flush();
@@ -109,6 +114,7 @@ class Explain final : public Command {
   std::vector<std::string> sets_;
   std::optional<std::uint64_t> seed_;
   std::optional<Duration> time_;
+  bool skips_branching_ = false;
 };
 
 }  // namespace

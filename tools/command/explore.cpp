@@ -7,6 +7,7 @@
 #include <charconv>
 #include <filesystem>
 #include <ostream>
+#include <system_error>
 #include <thread>
 
 #include "check/judge.hpp"
@@ -19,6 +20,8 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/command_line/time_limit.hpp"
+#include "tools/fuzz/signed_failure.hpp"
 #include "tools/load/machine_inputs.hpp"
 #include "tools/load/save_scenario.hpp"
 #include "tools/load/scenario_warnings.hpp"
@@ -119,6 +122,7 @@ class Explore final : public Command {
     options.option("--out", Argument::output("DIR", Writes::Failures), out_,
                    "The directory for the counterexample. Default: failures");
     add_set_option(options, sets_);
+    add_time_limit_option(options, time_);
     add_json_flag(options, json_);
   }
 
@@ -139,7 +143,7 @@ class Explore final : public Command {
   std::optional<std::uint64_t> crashes_, restarts_, losses_, duplicates_, lies_, timers_, draws_, depth_, rounds_,
       changes_;
   std::uint64_t megabytes_ = 1000;
-  std::optional<Duration> from_;
+  std::optional<Duration> from_, time_;
   unsigned threads_ = std::max(1u, std::thread::hardware_concurrency());
   std::string save_, prevent_;
   bool no_luck_ = false, no_reductions_ = false, sample_times_ = false, trust_ = false;
@@ -148,6 +152,7 @@ class Explore final : public Command {
 
 int Explore::run(Console& console) {
   require(!file_.empty(), "explore needs a SCENARIO file");
+  const TimeLimit limit(time_);
   if (from_ && !changes_) changes_ = 1;
   const int questions = !prevent_.empty() + rounds_.has_value() + changes_.has_value();
   require(questions <= 1, "give only one of --prevent, --rounds and --changes");
@@ -181,6 +186,10 @@ int Explore::run(Console& console) {
     });
   } catch (const std::invalid_argument& e) {
     complain(std::string(file_name(file_)) + ": " + e.what(), console);
+  } catch (const std::system_error& e) {
+    const bool is_interrupted = e.code() == std::errc::interrupted;
+    complain(is_interrupted ? "interrupted in the run that finds the clients' requests" : e.what(), console);
+    if (is_interrupted) return open_question;
   } catch (const std::runtime_error& e) {
     complain(e.what(), console);
   }
@@ -349,7 +358,8 @@ int Explore::calculate_chances(const Loaded& scenario, Console& console) const {
 
 /// Writes a scenario to the folder of failures. Returns false if that fails.
 bool Explore::keep(const Scenario& s, const std::string& name, Console& console) {
-  const SavedScenario saved = save_failure(out_, plain_name(name), faultline::to_json(s));
+  const Scenario exact = with_all_signatures(s, [] { return !Interrupt::asked(); });
+  const SavedScenario saved = save_failure(out_, plain_name(name), faultline::to_json(exact));
   if (saved.problem) complain(*saved.problem, console);
   written_ = saved.file;
   return !saved.problem;

@@ -60,7 +60,7 @@ class Export final : public Command {
         "module for tools/tlc; scenario: the scenario of the run, with the processes that each fault affected; "
         "history: the client history of machines, for `faultline history check`; pcap: the packets of machines, for "
         "Wireshark (needs --out)");
-    options.option("--out", Argument::output("FILE", Writes::Scenario), out_, "Write to this file instead of stdout");
+    options.option("--out", Argument::output("FILE", Writes::ByFormat), out_, "Write to this file instead of stdout");
     options.flag("--records-only", records_only_, "Do not replay recordings; write only their messages and faults");
   }
 
@@ -105,7 +105,10 @@ int Export::run(Console& console) {
     return bad_input;
   }
   require(format_ != "pcap" || !out_.empty(), "--format pcap writes binary data; add --out FILE, such as run.pcap");
-  if (format_ != "scenario" && !out_.empty()) note_output({"--out", out_, Writes::File});
+  const Writes kind = format_ == "scenario"  ? Writes::Scenario
+                      : format_ == "history" ? Writes::History
+                                             : Writes::Export;
+  if (!out_.empty()) note_output({"--out", out_, kind});
   StoredRun stored = read_stored_run(trace_);
   if (!records_only_) stored = completed_by_replay(std::move(stored));
   const Trace& trace = stored.trace;

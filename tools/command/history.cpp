@@ -305,7 +305,7 @@ class HistoryCheck final : public Command {
     options.option("--accounts", Argument::text("LIST"), arguments_.accounts,
                    "A bank's accounts, such as '[0 1 2]'. Default: those in the first read and in transfers");
     options.flag("--allow-negative-balances", arguments_.allows_negative, "Allow negative balances in a bank");
-    options.option("--svg", Argument::output("OUT", Writes::Markup), arguments_.svg,
+    options.option("--svg", Argument::output("OUT", Writes::HistorySvg), arguments_.svg,
                    "Draw the history in this SVG file");
     options.option("--steps", Argument::number(1), arguments_.steps,
                    "Limit the search to this many steps per file. Default: 200000000");

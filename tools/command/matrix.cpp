@@ -4,6 +4,7 @@
 
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/matrix_page.hpp"
 
@@ -31,12 +32,14 @@ class Matrix final : public Command {
     options.option(
         "--seeds", Argument::number(1), seeds_,
         "Number of scenarios per row; up to 20 times as many are tried if a violation is predicted. Default: 300");
+    add_time_limit_option(options, time_);
   }
 
   int run(Console& console) override;
 
   std::vector<std::string> algorithms_;
   std::uint64_t seeds_ = 300;
+  std::optional<Duration> time_;
 };
 
 int Matrix::run(Console& console) {
@@ -51,6 +54,7 @@ int Matrix::run(Console& console) {
   }
   if (algorithms_.empty())
     for (const Algorithm* algorithm : catalog().algorithms()) want(*algorithm);
+  const TimeLimit limit(time_);
   Interrupt interrupt;
   std::vector<MatrixCell> cells;
   for (const auto& [algorithm, without] : wanted) {

@@ -105,7 +105,7 @@ class Replay final : public Command {
   void declare(Options& options) override {
     options.argument(Argument::folder("DIR"), arguments_.folder,
                      "The directory that `faultline-mpi run --record` created");
-    options.option("--trace", Argument::output("OUT"), arguments_.trace,
+    options.option("--trace", Argument::output("OUT", Writes::Trace), arguments_.trace,
                    "Write a trace to this file, for `faultline export` and `diff`");
     options.option("--to-scenario", Argument::output("OUT", Writes::Scenario), arguments_.scenario,
                    "Write a scenario that reproduces the run without the recordings. Its schedule specifies when each "

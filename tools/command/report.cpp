@@ -5,10 +5,12 @@
 
 #include "sim/engine/machine_cannot_start.hpp"
 #include "sim/engine/trace_file.hpp"
+#include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/command_line/standby.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/explain/text.hpp"
 #include "tools/load/checker_guard.hpp"
 #include "tools/load/mpi_options.hpp"
@@ -91,14 +93,13 @@ class Report final : public Command {
     options.argument(Argument::file("FILE"), files_,
                      "Scenarios, traces, or directories of scenarios or recordings; - for a scenario on stdin");
     mpi_.declare(options);
-    options.option("--out", Argument::output("OUT", Writes::Markup), out_,
+    options.option("--out", Argument::output("OUT", Writes::Report), out_,
                    "Write the report to this file. Default: the name of FILE with .html, in the current directory");
     options.option("--seed", Argument::number(), seed_, "Use this seed instead of the scenario's");
     add_set_option(options, sets_);
     window_.declare(options);
-    options.option("--for", Argument::time(), branching_time_,
-                   "Search for the decisive steps of failures for at most this time, after writing a first report. "
-                   "Default: 15s");
+    add_time_limit_option(options, time_, "15s for the decisive steps of failures, after writing a first report");
+    options.flag("--no-branching", skips_branching_, "Do not search for the decisive steps of failures");
     options.flag("--records-only", records_only_, "Show a trace or recordings without executing or checking the run");
     options.flag("--finish", finish_, "For a truncated trace, execute its run to the end, and show and check that run");
   }
@@ -128,11 +129,12 @@ class Report final : public Command {
   std::string out_;
   std::optional<std::uint64_t> seed_;
   std::vector<std::string> sets_;
-  bool records_only_ = false, finish_ = false;
+  bool records_only_ = false, finish_ = false, skips_branching_ = false;
   bool has_unjudged_run_ = false, has_divergence_ = false;
   std::vector<PageRun> runs_;
   WindowOptions window_;
-  std::optional<Duration> branching_time_;  // for each file, once they are counted
+  std::optional<Duration> time_;
+  Duration branching_time_{};  // for each file
 };
 
 ScenarioRunOptions Report::options_for(RunLog& log, RunProgress& progress, std::uint64_t seed,
@@ -170,13 +172,15 @@ int Report::run(Console& console) {
   std::string& out = out_;
   if (out.empty()) out = (first == "-" ? "run" : std::filesystem::weakly_canonical(first).stem().string()) + ".html";
   const std::vector<std::string> files = past == files_.end() && !mpi_.ranks ? scenario_files(files_, console) : files_;
-  note_output({"--out", out, Writes::Markup});
+  note_output({"--out", out, Writes::Report});
   std::vector<std::string> scenarios = files;
   std::erase_if(scenarios, is_past);
   if (files.size() > 1) note_scenarios(scenarios, sets_);
 
-  branching_time_ =
-      branching_time_.value_or(explain::default_branching_time) / std::max<std::int64_t>(std::ssize(files), 1);
+  // Half of a limit is left for the runs themselves.
+  branching_time_ = time_ ? *time_ / 2 : Duration(explain::default_branching_time);
+  branching_time_ /= std::max<std::int64_t>(std::ssize(files), 1);
+  const TimeLimit limit(time_);
   Interrupt interrupt;
   int worst = as_expected;
   for (const std::string& file : files)
@@ -211,13 +215,14 @@ int Report::add(const Loaded& loaded, const RunResult& result, const RunLog& log
 
 void Report::add_decisive_step(const Loaded& loaded, const RunResult& result, const RunLog& log,
                                const Console& console) {
+  if (skips_branching_ || Interrupt::asked()) return;
   std::error_code none;
   if (!std::filesystem::is_other(out_, none) && write_file(out_, page_of(out_, runs_))) return;  // run() reports it
   console.out.flush();
   console.show_progress("wrote " + out_ + "; searching for the decisive step, which Ctrl-C skips");
   const auto leftovers = system_of(loaded.scenario).guard_workers();
   const explain::Run run{loaded.scenario, result, log, explain::focus_of(loaded.scenario, result, log)};
-  const auto found = explain::find_decisive_step(run, *branching_time_, [] { return !Interrupt::asked(); });
+  const auto found = explain::find_decisive_step(run, branching_time_, [] { return !Interrupt::asked(); });
   console.show_progress("");
   if (found && found->step) runs_.back() = page_run(loaded, result, log, {}, &*found);
 }
@@ -298,7 +303,7 @@ Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& co
   if (trace.records.empty() && trace.format != trace_format)
     return "its release generated different runs from the same seed";
   if (!trace.trailer && !finish_) return "the trace ends before its run does (--finish reruns it to its end)";
-  const auto read = load_text(trace.header.scenario, stored.path);
+  const auto read = load_text(migrate_stored_scenario(trace.header.scenario, trace.header.tool), stored.path);
   if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return reason_of(*problems);
   const Loaded& loaded = std::get<Loaded>(read);
   RunLog log;

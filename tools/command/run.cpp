@@ -2,6 +2,7 @@
 #include "tools/command/run.hpp"
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/standby.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/load/output_guard.hpp"
 #include "tools/load/suite_options.hpp"
 #include "tools/report/snapshot_report.hpp"
@@ -47,21 +48,21 @@ class Run final : public Command {
     options.option("--seed", Argument::number(), run_.seed, "Use this seed instead of the file's");
     options.option("--seeds", Argument::text("A..B"), seeds_, "Run once with each seed from A to B inclusive");
     add_set_option(options, run_.sets);
-    options.option("--trace", Argument::output("OUT"), run_.trace,
+    options.option("--trace", Argument::output("OUT", Writes::Trace), run_.trace,
                    "Write a trace to this file, for `faultline export` and `diff`");
     options.option(
         "--history", Argument::output("OUT", Writes::History), run_.history,
         "Write the client history to this file: .edn, .jsonl or .log for `faultline history check`, or .svg");
-    options.option("--series", Argument::output("OUT"), run_.series,
+    options.option("--series", Argument::output("OUT", Writes::Series), run_.series,
                    "Write time series of requests, responses, failures, latencies and messages to this CSV file");
-    options.option("--operations", Argument::output("OUT"), run_.operations,
+    options.option("--operations", Argument::output("OUT", Writes::Operations), run_.operations,
                    "Write each operation with its client, region, outcome, times and latency to this CSV file");
-    options.option("--junit", Argument::output("OUT", Writes::Markup), run_.junit,
+    options.option("--junit", Argument::output("OUT", Writes::Junit), run_.junit,
                    "Write a JUnit report for CI to this file, with one test per scenario");
     options.flag("--regression", run_.regression,
                  "Run saved failures as regression tests, which fail as long as any property is violated");
     options.option("--nearby", Argument::number(1, 1'000'000), run_.nearby,
-                   "Nearby runs that --regression requires. Default: 200, or 50 to 3,000 for Linux binaries");
+                   "Nearby runs that --regression requires. Default: 50 to 3,000, more for a rarer failure");
     add_snapshot_option(options, run_.snapshot_mib);
     options.flag("--verify", run_.verify,
                  "Check determinism: run two copies side by side and compare them after each event");
@@ -72,6 +73,7 @@ class Run final : public Command {
     run_.machines.declare(options);
     options.option("--jobs", Argument::number(1, 1024), run_.jobs,
                    "Parallel runs for --seeds and --regression; does not affect the results. Default: one per core");
+    add_time_limit_option(options, time_);
     add_json_flag(options, run_.json);
     options.flag("--brief", run_.brief, "Print only client latencies, leaders, limits and the verdict");
     options.flag("--quiet", run_.quiet, "Print only the verdict");
@@ -92,6 +94,7 @@ class Run final : public Command {
     if (run_.regression || !run_.junit.empty() || !run_.history.empty() || run_.machines.stop)
       run_extensions();  // before any output
     catch_crashes();
+    const TimeLimit limit(time_);
     if (!seeds_.empty()) {
       run_.seeds = seeds_from(seeds_);
       require(!run_.seed, "--seed and --seeds cannot be combined");
@@ -123,6 +126,7 @@ class Run final : public Command {
   SuiteOptions suite_;
   std::vector<std::string> paths_;
   std::string seeds_;
+  std::optional<Duration> time_;
 };
 
 }  // namespace

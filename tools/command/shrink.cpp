@@ -12,7 +12,9 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/explain/text.hpp"
+#include "tools/fuzz/fuzz_budget.hpp"
 #include "tools/fuzz/shrunk_failure.hpp"
 #include "tools/fuzz/target_of.hpp"
 #include "tools/load/machine_inputs.hpp"
@@ -42,7 +44,7 @@ class Shrink final : public Command {
             .exit_codes =
                 "  0  the scenario was shrunk\n"
                 "  2  usage error or invalid file\n"
-                "  3  the scenario violates no property, or out of memory\n"};
+                "  3  the scenario violates no property, the first run was interrupted, or out of memory\n"};
   }
 
   void declare(Options& options) override {
@@ -50,8 +52,9 @@ class Shrink final : public Command {
     options.option(
         "--property", Argument::word("NAME", property_names), properties_,
         "The property that must remain violated. Default: the violation that the file expects, or else the first one");
-    options.option("--for", Argument::time(), time_, "Stop after this time. Default: 60s, but at least 20 runs");
-    options.option("--out", Argument::output("FILE", Writes::Scenario), out_, "Write to this file instead of stdout");
+    add_time_limit_option(options, time_, "60s, but at least 20 runs");
+    options.option("--out", Argument::output("FILE", Writes::Failure), out_,
+                   "Write to this new file instead of stdout");
     add_snapshot_option(options, snapshot_mib_);
   }
 
@@ -98,6 +101,7 @@ int Shrink::run(Console& console) {
   const Scenario& scenario = loaded.scenario;
   wanted.counts_inconclusive = expected_violations(scenario).empty();
   const TargetDescription& target = target_of(scenario);
+  const TimeLimit limit(time_);
   Interrupt interrupt;
   const auto leftovers = system_of(scenario).guard_workers();
   const auto trial = try_isolated(target, scenario, wanted, [] { return !Interrupt::asked(); });
@@ -120,7 +124,9 @@ int Shrink::run(Console& console) {
   how.host_files = trial->host_files;
   const std::string title = target.title != nullptr ? target.title(scenario) : scenario.protocol.algorithm;
   ShrunkFailure small = shrink_and_explain(scenario, failure, title.empty() ? "the scenario" : title, how);
-  if (scenario.expect == small.file.expect && !scenario.name.empty()) small.file.name = scenario.name;  // shrunk before
+  const bool was_shrunk_before = scenario.expect.verdict == small.file.expect.verdict &&
+                                 scenario.expect.properties == small.file.expect.properties;
+  if (was_shrunk_before && !scenario.name.empty()) small.file.name = scenario.name;
   console.show_progress("");
   check_programs(scenario, programs);
   if (const std::string warning = warning_of_second_run(small.shrunk); !warning.empty())
@@ -133,7 +139,7 @@ ShrinkOptions Shrink::limits(Console& console) const {
   ShrinkOptions how;
   how.snapshot_memory = snapshot_mib_ << 20;
   how.stop = &Interrupt::asked();
-  if (time_) how.time = std::chrono::duration_cast<std::chrono::milliseconds>(*time_);
+  if (const auto left = TimeLimit::left()) how.time = time_for_shrinking(*left);
   else how.least_trials = default_least_trials;
   how.progress = [&](const Scenario& s, std::uint64_t trials) {
     console.show_progress(grouped(trials) + " tries: " + count_of_processes_text(s) + ", " +

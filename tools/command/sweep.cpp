@@ -15,6 +15,7 @@
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/measured_text.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/load/literal_texts.hpp"
 #include "tools/load/output_guard.hpp"
 #include "tools/load/scenario_warnings.hpp"
@@ -87,7 +88,7 @@ class SweepCommand final : public Command {
                 "  0  all runs completed\n"
                 "  1  all runs completed, and at least one did not match the scenario's \"expect\"\n"
                 "  2  usage error or invalid file\n"
-                "  3  interrupted, or a run ran out of memory\n"};
+                "  3  interrupted, a run ran out of memory, or a fault, role or action never took effect\n"};
   }
 
   void declare(Options& options) override {
@@ -105,11 +106,12 @@ class SweepCommand final : public Command {
     options.option("--out", Argument::output("FILE", Writes::Resumed), out_,
                    "Append a line for each run to this CSV file, from which an interrupted sweep resumes");
     options.flag("--trust", trust_, "Reuse the lines of --out even if another build or an earlier release wrote them");
-    options.option("--plot", Argument::output("FILE", Writes::Markup), plot_,
+    options.option("--plot", Argument::output("FILE", Writes::Plot), plot_,
                    "Plot medians and quartiles in this SVG file");
     options.option("--jobs", Argument::number(1, 1024), ranks_ ? ranks_->jobs : jobs_,
                    std::string("Number of worker processes") + (ranks_ ? " in each rank" : "") +
                        ", which does not affect the results. Default: " + (ranks_ ? "1" : "one per core"));
+    add_time_limit_option(options, time_);
     add_json_flag(options, json_);
   }
 
@@ -125,6 +127,7 @@ class SweepCommand final : public Command {
   std::string file_, seeds_ = "1..20", out_, plot_;
   std::vector<std::string> vary_, sets_, show_;
   unsigned jobs_ = 0;
+  std::optional<Duration> time_;
   bool trust_ = false, max_ = false, json_ = false;
   std::uint64_t trusted_ = 0;          // runs that are results only because of --trust
   std::optional<SweepOutput> output_;  // if there is an `out_`
@@ -218,6 +221,7 @@ bool SweepCommand::report(const Sweep& sweep, SweepResults& results, const Conso
 int SweepCommand::code_of(const Sweep& sweep, const SweepResults& results) const {
   if (results.runs().size() < sweep.runs()) return open_question;
   if (std::ranges::any_of(results.tallies(), &SweepTally::has_gone_wrong)) return not_expected;
+  if (std::ranges::any_of(results.tallies(), &SweepTally::has_missed_plan)) return open_question;
   return without_memory_ > 0 ? open_question : as_expected;
 }
 
@@ -225,6 +229,7 @@ int SweepCommand::run(Console& console) {
   require(!file_.empty(), "sweep needs a scenario FILE");
   require(plot_.empty() || !vary_.empty(), "--plot needs --vary: the values of the first setting are its x-axis");
   require(!trust_ || !out_.empty(), "--trust needs --out");
+  const TimeLimit limit(time_);
   std::vector<Variation> variations;
   for (const std::string& text : vary_) variations.push_back(variation_from(text));
   const auto [first, last] = seeds_from(seeds_);

@@ -3,6 +3,8 @@
 #include <chrono>
 #include <csignal>
 
+#include "tools/command_line/time_limit.hpp"
+
 namespace faultline::tools {
 namespace {
 
@@ -29,6 +31,7 @@ void on_signal(int signal) {
 
 Interrupt::Interrupt() {
   wish = false;
+  if (TimeLimit::has_expired()) wish = true;  // in this order, because its signal may arrive at any time
   for (int polite : signals) first_arrivals[polite] = SignalClock::time_point{};
   for (int polite : signals) std::signal(polite, on_signal);
 }

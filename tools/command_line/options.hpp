@@ -26,14 +26,27 @@ inline void require(bool condition, const std::string& sentence) {
   if (!condition) throw Misuse{sentence};
 }
 
-/// What a command writes to the place that an option names. tools/load/output_guard.hpp protects what is there.
+/// What a command writes to the place that an option names. A file replaces only an earlier output of the same kind
+/// (tools/load/output_guard.hpp).
 enum class Writes : std::uint8_t {
   Nothing,
-  File,        ///< a trace, a table and so on
-  Markup,      ///< XML, SVG or HTML
-  Resumed,     ///< the command goes on with what is there, or refuses it
-  History,     ///< may be JSON, as the scenario is
-  Scenario,    ///< may replace a scenario; write it with write_scenario_file()
+  Trace,
+  History,  ///< as text or SVG
+  HistorySvg,
+  Series,
+  Operations,
+  Junit,
+  Report,
+  Plot,
+  Markdown,
+  Coverage,
+  Export,
+  Archive,
+  Log,
+  Scenario,    ///< write it with write_scenario_file()
+  Failure,     ///< the same, but it replaces nothing
+  ByFormat,    ///< the command calls note_output() with the kind
+  Resumed,     ///< the command continues what is there, or rejects it; locked against other commands
   Failures,    ///< a folder, which may not exist yet; write to it with save_failure()
   Recordings,  ///< a folder for the ranks of one run
   Logs,        ///< a folder, which may not exist yet; call note_output() for each of its files
@@ -64,7 +77,7 @@ struct Argument {
   static Argument file(std::string name) { return {.name = std::move(name), .kind = Kind::File}; }
   static Argument folder(std::string name) { return {.name = std::move(name), .kind = Kind::Folder}; }
   /// A file or a folder that the command writes. Its variable is a std::string.
-  static Argument output(std::string name, Writes writes = Writes::File) {
+  static Argument output(std::string name, Writes writes) {
     return {.name = std::move(name), .kind = writes_folder(writes) ? Kind::Folder : Kind::File, .writes = writes};
   }
   static Argument time() { return {.name = "TIME", .kind = Kind::Time}; }

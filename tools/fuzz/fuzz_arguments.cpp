@@ -7,6 +7,7 @@
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "tools/command/fuzz.hpp"
 #include "tools/command_line/command.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/snapshot_report.hpp"
 #include "tools/run/scenario_files.hpp"
@@ -44,10 +45,9 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
   options.option("--runs", Argument::number(1), arguments.runs,
                  "Stop after this many runs. Default: 10000 and the storms between them, or no limit with --for or a "
                  "Linux binary");
-  options.option(
-      "--for", Argument::time(), arguments.time,
-      "Stop after this time, such as 60s, including shrinking. Default for Linux binaries without --runs: search for "
-      "at least 60s and 30 runs, and up to 10min until each fault was tried at each syscall and service call");
+  add_time_limit_option(options, arguments.time,
+                        "for Linux binaries without --runs, at least 60s and 30 runs, and up to 10min until each fault "
+                        "was tried at each syscall and service call");
   options.option("--from", Argument::time(), arguments.from,
                  "Start from the state of the scenario's run at this simulated time. Only shrinking changes what "
                  "precedes it");
@@ -71,8 +71,8 @@ void declare_fuzz(Options& options, FuzzArguments& arguments, const std::string&
   options.option("--property", Argument::word("NAME", property_names), arguments.properties,
                  "Report only violations of this property; may be repeated");
   options.option("--out", Argument::output("DIR", Writes::Failures), arguments.out,
-                 "The directory for saved failures; existing files are never overwritten. Default: failures");
-  options.option("--junit", Argument::output("FILE", Writes::Markup), arguments.junit,
+                 "The directory for saved failures. Default: failures");
+  options.option("--junit", Argument::output("FILE", Writes::Junit), arguments.junit,
                  "Write a JUnit report for CI to this file");
   options.option("--known", Argument::file("PATH"), arguments.known,
                  "A saved failure, or a directory of them, that is only counted and does not stop or fail the "

@@ -7,6 +7,7 @@
 #include "faults/shrink.hpp"
 #include "faults/summary/call_actions.hpp"
 #include "sim/core/words.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/report/report.hpp"
 #include "tools/trace/text.hpp"
 
@@ -34,16 +35,14 @@ void FuzzBudget::apply(FuzzOptions& options) const {
   options.runs = runs_.value_or(unlimited);
   options.least_runs = least_runs_;
   options.storms_are_extra = storms_are_extra_;
-  if (time_) options.time = std::chrono::duration_cast<std::chrono::milliseconds>(*time_);
+  if (time_) options.time = TimeLimit::left().value_or(std::chrono::duration_cast<std::chrono::milliseconds>(*time_));
   if (limits_shrinking_) options.time_with_failure = *options.time * 3 / 4;
 }
 
-void FuzzBudget::apply(ShrinkOptions& options, std::size_t failures_left) const {
-  constexpr std::chrono::milliseconds shortest{100};
-  if (!limits_shrinking_) return;
-  const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(began_ + *time_ - Clock::now());
-  const auto share = left / static_cast<std::int64_t>(failures_left) * 2 / 3;  // the baseline takes half as long again
-  options.time = std::clamp(share, shortest, options.time);
+void FuzzBudget::apply(ShrinkOptions& options, std::size_t failures_left) {
+  const auto left = TimeLimit::left();
+  if (!left) return;
+  options.time = std::min(options.time, time_for_shrinking(*left / static_cast<std::int64_t>(failures_left)));
   options.least_trials = 0;
 }
 
@@ -84,11 +83,11 @@ std::string FuzzBudget::time_left(const FuzzReport& report) const {
              : "";
 }
 
-std::string FuzzBudget::shrinking_time(const FuzzReport& report) const {
+std::string FuzzBudget::shrinking_time(const FuzzReport& report) {
   ShrinkOptions options{.least_trials = default_least_trials};
   apply(options, report.bugs.size());
-  const double limit = std::chrono::duration<double>(options.time).count();
-  const double baseline = limit / 2;  // with_regression_baseline()
+  const double limit = std::max(0.0, std::chrono::duration<double>(options.time).count());
+  const double baseline = limit / 2;  // with_failure_rate()
   return approximate(std::max(limit, report.first_run_seconds * static_cast<double>(options.least_trials)) + baseline);
 }
 

@@ -7,7 +7,9 @@
 #include "tools/explain/decisive_step.hpp"
 #include "tools/explain/failure.hpp"
 #include "tools/explain/logged_run.hpp"
+#include "tools/fuzz/signed_failure.hpp"
 #include "tools/fuzz/target_of.hpp"
+#include "tools/regression/effort.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/system/system_under_test.hpp"
 
@@ -16,9 +18,7 @@ namespace {
 
 FailureText explain_with_grace_period(const Scenario& scenario, const Failure& failure,
                                       const std::function<bool()>& goes_on) {
-  constexpr std::chrono::seconds grace_period{10};  // the timeline takes one run, which is worth it after Ctrl-C too
-  const auto deadline = std::chrono::steady_clock::now() + grace_period;
-  return explain_failure(scenario, failure, [&] { return goes_on() || std::chrono::steady_clock::now() < deadline; });
+  return explain_failure(scenario, failure, with_grace_period(goes_on));
 }
 
 ShrunkFailure with_explanation(const Shrunk& shrunk, const std::string& title, const FailureText& text) {
@@ -52,7 +52,6 @@ ShrunkFailure explain_shrunk(const Shrunk& shrunk, const std::string& title, con
 
 ShrunkFailure shrink_and_explain(const Scenario& found, const Failure& failure, const std::string& title,
                                  ShrinkOptions options) {
-  const auto deadline = std::chrono::steady_clock::now() + options.time * 3 / 2;
   options.target = &target_of(found);
   const auto goes_on = [&] {
     if (options.waiting) options.waiting();
@@ -65,27 +64,20 @@ ShrunkFailure shrink_and_explain(const Scenario& found, const Failure& failure, 
   };
   Shrunk shrunk = shrink(found, failure, options);
   const bool is_cheap = !options.target->cost.takes_seconds && !ends_process(failure) && !failure.is_inconclusive;
-  if (is_cheap) {
+  if (is_cheap && goes_on()) {
     if (auto retimed = retime_for_ranks(shrunk.scenario, shrunk.failure, goes_on)) {
       shrunk.scenario = std::move(retimed->scenario);
       shrunk.failure = std::move(retimed->failure);
     }
   }
   ShrunkFailure result = text.digest ? with_explanation(shrunk, title, text) : explain_shrunk(shrunk, title, goes_on);
-  if (is_cheap) add_decisive_step(result, options.time / 4, goes_on);
-  if (failure.is_inconclusive) {
-    if (options.target->uses_host_processes) result.file = with_host(result.file, result.shrunk.host_files);
-    return result;
-  }
+  if (is_cheap && goes_on()) add_decisive_step(result, options.time / 4, goes_on);
+  if (options.target->uses_host_processes) result.file = with_host(result.file, result.shrunk.host_files);
+  if (failure.is_inconclusive) return result;
+  result.file = with_all_signatures(result.file, shrunk.failure, goes_on);
+  if (ends_process(failure)) return result;
   const auto began = std::chrono::steady_clock::now();
-  // The last runs of shrinking ignore its limit. If the user has set one, the baseline makes up for them.
-  const auto measures = [&] {
-    return goes_on() && (options.least_trials > 0 || std::chrono::steady_clock::now() < deadline);
-  };
-  auto measured =
-      system_of(found).with_baseline(with_host(result.file, result.shrunk.host_files), options.time, measures);
-  if (!measured) return result;
-  result.file = *std::move(measured);
+  result.file = with_failure_rate(result.file, shrunk.events_after, options.time, goes_on);
   result.baseline_seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
   return result;
 }

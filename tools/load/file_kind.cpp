@@ -1,34 +1,127 @@
 #include "tools/load/file_kind.hpp"
 
+#include <fnmatch.h>
+
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
 #include <fstream>
+#include <nlohmann/json.hpp>
 
+#include "check/history/read/inflate.hpp"
 #include "sim/core/text_file.hpp"
 #include "sim/scenario/json_text.hpp"
 
 namespace faultline::tools {
 namespace {
 
-std::string beginning_of_file(const std::string& file, std::size_t most) {
-  std::error_code none;
-  if (!std::filesystem::is_regular_file(file, none)) return {};  // reading would empty a pipe
+constexpr std::size_t bytes_that_identify = 64 << 10;  // a title of any usual length precedes some signatures
+
+struct OutputSignature {
+  Writes kind;
+  const char* pattern;  ///< for fnmatch(), which sees a dot in place of each zero byte
+};
+
+/// How the outputs begin. If a format changes, add a row and keep the old one.
+constexpr OutputSignature output_signatures[] = {
+    {Writes::Trace, "FAULTLIN*"},
+    {Writes::Series, "time_ms,requests,answers,failures,p50_ms,p99_ms,messages\n*"},
+    {Writes::Operations, "client,region,operation,outcome,due_ms,*"},
+    {Writes::Junit, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"faultline *"},
+    {Writes::Report, "<!doctype html>\n*; script-src 'sha256-* - Faultline</title>\n<style>\n*"},
+    {Writes::HistorySvg, "<svg xmlns=*\">\n<style>\n  text { font: 11px ui-monospace, *\n  .wrong { fill: *"},
+    {Writes::Plot, "<svg xmlns=*\" font-family=\"sans-serif\" font-size=\"12\" fill=\"#222\">\n<rect width=*"},
+    {Writes::Markdown, "# *\n\nFound with Faultline *, which runs the code on a simulated network*"},
+    {Writes::Coverage, "Functions that no run entered\n*"},
+    {Writes::Export, R"({"format":[0-9]*,"tool":*)"},
+    {Writes::Export, R"({"record":0,"at":*)"},
+    {Writes::Export, R"({"displayTimeUnit":"ns","otherData":{"tool":*)"},
+    {Writes::Export, R"((?<host>?S\*) (?<clock>{.\*})?n(?<time>?S\*) (?<event>*)"},
+    {Writes::Export, "sequenceDiagram\n    participant p[0-9]*"},
+    {Writes::Export, "---- MODULE Run ----\n?? A run with seed *"},
+    {Writes::Export, "\xa1\xb2<M.\x02.\x04..........\xff\xff...e*"},  // pcap of raw IP packets, in nanoseconds
+    {Writes::Log, R"(\[????[0-9].[0-9][0-9][0-9][0-9][0-9][0-9]s\] *)"},
+};
+
+/// Other tools write histories too, so each line must have our fields in our order.
+constexpr const char* lines_of_own_histories[] = {
+    R"({"process": [0-9]*, "type": "*", "f": "*, "value": *, "time": [0-9]*[0-9]})",
+    R"({"process": [0-9]*, "type": "*", "f": "*, "value": *, "time": [0-9]})",
+    "{:process [0-9]*, :type :*, :f :*, :value *, :time [0-9]*[0-9]}",
+    "{:process [0-9]*, :type :*, :f :*, :value *, :time [0-9]}",
+    "INFO  jepsen.util - [0-9]*\t:*\t:*\t*",
+};
+
+std::string beginning_of(std::istream&& in, std::size_t most) {
   std::string bytes(most, '\0');
-  std::ifstream in(file, std::ios::binary);
   bytes.resize(static_cast<std::size_t>(in.read(bytes.data(), std::ssize(bytes)).gcount()));
   return bytes;
 }
 
-/// Also behind comments, in quotes and in UTF-16, because a sweep goes on from such a file.
-bool has_header_of_sweep(std::string beginning) {
-  auto text = decode_text(beginning, StrayBytes::Keep);
-  if (auto* decoded = std::get_if<std::string>(&text)) beginning = std::move(*decoded);
-  std::erase(beginning, '"');
-  return beginning.find("seed,verdict,expected,digest") != beginning.npos;
+bool matches_signature(std::string text, const char* pattern) {
+  std::ranges::replace(text, '\0', '.');
+  return fnmatch(pattern, text.c_str(), 0) == 0;
+}
+
+bool has_only_own_history_lines(const std::string& file) {
+  std::ifstream in(file);
+  for (std::string line; std::getline(in, line);)
+    if (std::ranges::none_of(lines_of_own_histories, [&](const char* form) { return matches_signature(line, form); }))
+      return false;
+  return in.eof();
+}
+
+/// The first member of a packed failure is the directory "files", which GNU tar would give an owner's name.
+bool is_packed_failure(const std::string& file) {
+  constexpr std::size_t header_size = 512, owner_name = 265;
+  std::ifstream in(file, std::ios::binary);
+  const std::string header = beginning_of(history::InflateStream(in, history::DeflateWrapper::Gzip), header_size);
+  return header.size() == header_size && matches_signature(header, "files/..*") && header[owner_name] == '\0';
+}
+
+/// Other tools write LCOV too, but they also count lines.
+bool is_own_lcov(const std::string& file) {
+  const std::string text = old_text_of(file).value_or("");
+  return matches_signature(text, "SF:*\nFN:*\nFNH:*\nend_of_record\n") && !text.contains("\nLF:");
+}
+
+/// `explain` writes a branch with one of its own seeds, and `replay` a schedule in our layout. `export` writes the seed
+/// and the faults, with each value on its own line.
+bool is_own_scenario(const std::string& file) {
+  const std::string text = old_text_of(file).value_or("");
+  const auto parsed = json_text::parse(text);
+  const auto* document = std::get_if<json_text::Document>(&parsed);
+  if (!document || !document->root().is(json_text::JsonType::Object)) return false;
+  const json_text::Value root = document->root();
+  const auto reseeds = root.find("reseed");
+  if (reseeds && matches_signature(std::string(reseeds->text()), R"(*"seed": 700[0-9]}*)")) return true;
+  if (root.find("schedule") && json_text::pretty(root) == text) return true;
+  using Json = nlohmann::ordered_json;
+  const auto exported = Json::parse(text, nullptr, /*allow_exceptions=*/false);
+  return exported.contains("seed") && exported.contains("faults") && exported.dump(2) + '\n' == text;
 }
 
 }  // namespace
+
+bool is_own_output(const std::string& file, Writes kind) {
+  if (kind == Writes::Scenario) return is_own_scenario(file) && !is_file_of_saved_failure(file);
+  if (kind == Writes::History) return is_own_output(file, Writes::HistorySvg) || has_only_own_history_lines(file);
+  if (kind == Writes::Archive) return is_packed_failure(file);
+  if (kind == Writes::Coverage && is_own_lcov(file)) return true;
+  const std::string beginning = beginning_of(std::ifstream(file, std::ios::binary), bytes_that_identify);
+  return std::ranges::any_of(output_signatures, [&](const OutputSignature& signature) {
+    return signature.kind == kind && matches_signature(beginning, signature.pattern);
+  });
+}
+
+bool is_file_of_saved_failure(const std::string& file) {
+  const std::string text = old_text_of(file).value_or("");
+  const auto parsed = json_text::parse(text);
+  const auto* document = std::get_if<json_text::Document>(&parsed);
+  if (!document || !document->root().is(json_text::JsonType::Object)) return false;
+  const auto expect = document->root().find("expect");
+  return (expect && expect->text().contains("\"violated\"")) || document->root().find("unconfirmed");
+}
 
 bool has_yaml_suffix(const std::string& file) {
   std::string suffix = std::filesystem::path(file).extension();
@@ -36,41 +129,13 @@ bool has_yaml_suffix(const std::string& file) {
   return suffix == ".yaml" || suffix == ".yml";
 }
 
-std::optional<char> first_byte_of(const std::string& file) {
-  const std::string bytes = beginning_of_file(file, 1);
-  return bytes.empty() ? std::nullopt : std::optional(bytes[0]);
-}
-
 std::optional<std::string> old_text_of(const std::string& file) {
   std::error_code problem;
-  const auto size = std::filesystem::file_size(file, problem);
+  const auto size = std::filesystem::file_size(file, problem);  // fails for a pipe, which reading would empty
   if (problem || size > json_text::max_bytes) return {};
-  auto text = decode_text(beginning_of_file(file, size), StrayBytes::Keep);
+  auto text = decode_text(beginning_of(std::ifstream(file, std::ios::binary), size), StrayBytes::Keep);
   if (auto* decoded = std::get_if<std::string>(&text)) return std::move(*decoded);
   return {};
-}
-
-FileKind kind_of_file(const std::string& file) {
-  using namespace std::string_view_literals;
-  const std::string beginning = beginning_of_file(file, 4096);
-  if (beginning.empty()) return FileKind::Other;
-  if (beginning.starts_with("FAULTREC")) return FileKind::Recording;
-  const auto begins_with = [&](std::string_view letters) { return beginning.starts_with(letters); };
-  if (begins_with("\0asm"sv) || begins_with("\177ELF") || begins_with("#!") || file.ends_with(".py"))
-    return FileKind::Program;
-  constexpr std::size_t size_of_length = 8;  // a saved search begins with the length of its name
-  if (beginning.find("Faultline search ") == size_of_length || has_header_of_sweep(beginning)) return FileKind::Results;
-  const std::string text = old_text_of(file).value_or("");
-  const auto parsed = json_text::parse(text);
-  const auto* document = std::get_if<json_text::Document>(&parsed);
-  // None of our outputs begins with a comment, so this is a scenario with a mistake.
-  if (!document && text.starts_with('/') && file.ends_with(".json")) return FileKind::Scenario;
-  if (!document || !document->root().is(json_text::JsonType::Object)) return FileKind::Other;
-  const json_text::Value root = document->root();
-  if (!root.find("protocol") && !root.find("machines") && !root.find("extends")) return FileKind::Other;
-  if (root.find("file")) return FileKind::Other;  // what --json says about a scenario
-  const auto expect = root.find("expect");
-  return expect && expect->text().find("\"violated\"") != text.npos ? FileKind::SavedFailure : FileKind::Scenario;
 }
 
 }  // namespace faultline::tools

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <memory>
 #include <optional>
 
 #include "sim/core/output_file.hpp"
 #include "tools/load/file_kind.hpp"
+#include "tools/load/output_lock.hpp"
 #include "tools/load/recording_files.hpp"
 #include "tools/load/scenario_inputs.hpp"
 #include "tools/run/load.hpp"
@@ -18,6 +20,7 @@ namespace fs = std::filesystem;
 struct GuardedOutput : NamedFile {
   std::optional<fs::path> place;  ///< nothing: it is written directly, and replaces nothing
   bool is_resumed = false;
+  std::unique_ptr<OutputLock> lock{};
 
   bool is_folder() const { return writes_folder(writes); }
 
@@ -57,47 +60,31 @@ bool is_for_recordings(const fs::path& folder) {
   });
 }
 
-/// Does it seem to be one more of the inputs? That is so if the name of an output was forgotten before `*.edn`.
-bool looks_like_named_input(const GuardedOutput& output) {
-  const fs::path ending = fs::path(output.path).extension();
-  const auto first = first_byte_of(output.path);
-  return !ending.empty() && first && std::ranges::any_of(guarded_files->named_inputs, [&](const std::string& input) {
-    return fs::path(input).extension() == ending && first_byte_of(input) == first;
-  });
+/// The rule for every file that a command writes.
+std::optional<std::string> what_would_be_lost(const NamedFile& output) {
+  std::error_code none;
+  if (!place_of_output(output.path) || fs::file_size(output.path, none) == 0 || none) return {};
+  if (is_own_output(output.path, output.writes)) return {};
+  const char* const what =
+      is_file_of_saved_failure(output.path) ? " is a saved failure" : " is not an earlier output of this kind";
+  return output.path + what + ", and would be lost: give " + output.option + " another file, or remove this one";
 }
 
-/// Has the file neither the beginning nor the ending of XML, SVG or HTML? A name without an ending tells nothing.
-bool is_no_markup(const std::string& file) {
-  const std::string ending = fs::path(file).extension().string();
-  if (first_byte_of(file).value_or('<') == '<' || ending.empty()) return false;
-  return ending != ".xml" && ending != ".svg" && ending != ".html" && ending != ".htm";
-}
-
-/// What the file is, if the output must not replace it.
-std::optional<std::string> what_would_be_lost(const GuardedOutput& output) {
-  const fs::path folder = output.place->parent_path();
-  const FileKind kind = kind_of_file(output.path);
-  if (kind == FileKind::Recording) return "is a recording";
-  if (is_written_by_rank(*output.place) && (has_recordings(folder) || is_for_recordings(folder)))
-    return "belongs to a recording";
-  if (kind == FileKind::Program) return "is a program";
-  if (kind == FileKind::Results && output.writes != Writes::Resumed) return "contains sweep or model checking results";
-  if (output.writes == Writes::Scenario) return {};
-  if (kind == FileKind::SavedFailure) return "is a saved failure";
-  if (kind == FileKind::Scenario) return "is a scenario";
-  if (output.writes == Writes::Markup && is_no_markup(output.path)) return "is not XML, SVG or HTML";
-  if (output.writes != Writes::History && looks_like_named_input(output)) return "looks like the inputs";
-  return {};
-}
-
-void check_output_file(const GuardedOutput& output) {
+void check_output_file(GuardedOutput& output) {
   std::error_code none;
   const fs::path folder = output.place ? output.place->parent_path() : fs::path();
   if (fs::exists(folder, none) || !is_for_recordings(folder))
     if (const auto wrong = why_not_writable(output.path)) throw Misuse{*wrong};
   if (!output.place) return;
-  if (const auto what = what_would_be_lost(output))
-    throw Misuse{output.path + " " + *what + ", and would be lost: give " + output.option + " another file"};
+  require(!is_written_by_rank(*output.place) || (!has_recordings(folder) && !is_for_recordings(folder)),
+          output.path + " belongs to a recording, and would be lost: give " + output.option + " another file");
+  if (output.writes == Writes::Resumed) {
+    output.lock = std::make_unique<OutputLock>(*output.place);
+    require(!output.lock->is_held_by_another(), output.path + " is in use by another command: wait until that ends, " +
+                                                    "or give " + output.option + " another file");
+  } else if (output.writes != Writes::ByFormat) {
+    if (const auto why = what_would_be_lost(output)) throw Misuse{*why};
+  }
 }
 
 void check_output_folder(const GuardedOutput& output) {
@@ -106,13 +93,9 @@ void check_output_folder(const GuardedOutput& output) {
   require(output.writes != Writes::NewFolder || !fs::exists(output.path, none) || fs::is_empty(output.path, none),
           output.path + " contains files, which would be lost: give " + output.option + " a new or empty directory");
   if (output.writes != Writes::Recordings) return;
-  require(!has_recordings(output.path), output.path + " contains the recordings of a run, which would be lost: give " +
-                                            output.option + " another directory, or remove them");
-  for (const std::string& input : guarded_files->named_inputs) {
-    const auto place = place_of_output(input);
-    require(!place || place->parent_path() != output.place || !is_written_by_rank(*place),
-            input + " is an input, and would be lost: give " + output.option + " another directory");
-  }
+  require(files_of_ranks(output.path).empty(), output.path +
+                                                   " contains the files of a run, which would be lost: give " +
+                                                   output.option + " another directory, or remove them");
 }
 
 fs::path place_of_folder(const std::string& folder) {
@@ -165,6 +148,13 @@ void resume_output(const std::string& file) {
 void note_scenarios(const std::vector<std::string>& files, const std::vector<std::string>& sets) {
   if (!guarded_files || guarded_files->outputs.empty()) return;
   for (const std::string& file : files) note_inputs_of_scenario(file, sets);
+}
+
+std::optional<std::string> why_not_replaceable(const std::string& file) {
+  if (!guarded_files) return {};
+  for (const GuardedOutput& output : guarded_files->outputs)
+    if (output.is(file)) return what_would_be_lost(output);
+  return what_would_be_lost(NamedFile{"the command", file, Writes::Nothing});
 }
 
 bool is_output(const std::string& file) {

@@ -1,8 +1,11 @@
 // output_guard.hpp: refuses an output that would destroy something, before the command does its work.
 //
-// A command declares its outputs with Argument::output(), and the command line makes the guard. Each function that
-// reads a user's file calls note_input(), so the guard also knows the files that other files name.
+// There is one rule: an output replaces only an empty file or our own earlier output of its kind (file_kind.hpp), and
+// never a saved failure. A command declares its outputs with Argument::output(), and the command line makes the guard.
+// write_file() applies the rule again, also to a name that nobody declared. Each function that reads a user's file
+// calls note_input(), so the guard also knows the files that other files name.
 #pragma once
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,7 +17,7 @@ namespace faultline::tools {
 class OutputGuard {
  public:
   /// Takes the inputs and outputs that the command line names. Throws Misuse if an output cannot be written, or if it
-  /// is an input, another output, a recording, or a scenario that the command would replace with something else.
+  /// breaks the rule, is an input or another output, or is being resumed by another command.
   explicit OutputGuard(const std::vector<NamedFile>&);
   ~OutputGuard();
   OutputGuard(const OutputGuard&) = delete;
@@ -34,6 +37,9 @@ void note_output(const NamedFile&);
 
 /// Lets the command read an output of its own, to go on where it was. Call it after all inputs were read.
 void resume_output(const std::string& file);
+
+/// Returns a sentence if writing the file now would break the rule.
+std::optional<std::string> why_not_replaceable(const std::string& file);
 
 /// Is the file an output of the command, by any name?
 bool is_output(const std::string& file);

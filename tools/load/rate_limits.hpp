@@ -38,8 +38,9 @@ inline constexpr std::string_view endless_periods[] = {"AntiEntropy.period",
                                                        "StateReplication.period",
                                                        "Swim.period"};
 
-/// Returns a problem for the line of the workload with which too many requests are due in one second, and for each of
-/// the endless periods that makes too many timers. `plans` are those of the scenario.
+/// Returns a problem for the line of the workload with which too many requests are due in one second, for what a
+/// process would repeat too often, and for each of the endless periods that makes too many timers. `plans` are those of
+/// the scenario.
 std::vector<ScenarioError> find_excessive_rates(const Scenario&, const std::vector<WorkPlan>& plans);
 
 }  // namespace faultline::tools

@@ -2,10 +2,8 @@
 
 #include <algorithm>
 #include <string>
-#include <vector>
 
 namespace faultline::tools {
-namespace {
 
 std::vector<std::filesystem::path> files_of_ranks(const std::filesystem::path& folder) {
   std::vector<std::filesystem::path> files;
@@ -15,8 +13,6 @@ std::vector<std::filesystem::path> files_of_ranks(const std::filesystem::path& f
   return files;
 }
 
-}  // namespace
-
 bool has_recordings(const std::filesystem::path& folder) {
   return std::ranges::any_of(files_of_ranks(folder), [](const auto& file) { return file.extension() == ".recording"; });
 }
@@ -25,7 +21,8 @@ bool is_written_by_rank(const std::filesystem::path& file) {
   const std::string name = file.filename().string(), ending = file.extension().string();
   if (name.starts_with("program-")) return ending == ".output";
   if (name.starts_with("process-")) return ending == ".disk";
-  return name.starts_with("rank-") && (ending == ".recording" || ending == ".json" || ending == ".disk");
+  if (!name.starts_with("rank-")) return name == "judged";
+  return ending == ".recording" || ending == ".json" || ending == ".disk" || ending == ".pid" || ending == ".leader";
 }
 
 }  // namespace faultline::tools

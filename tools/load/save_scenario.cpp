@@ -24,12 +24,12 @@ SavedScenario save_under_free_name(const std::string& stem, const std::string& t
   for (unsigned n = 1;; ++n) {
     const std::string file = stem + (n > 1 ? "-" + std::to_string(n) : "") + ".json";
     if (is_output(file)) continue;
-    if (file == draft) return {file, write_file(file, text), true};
-    if (file_has_scenario(file, text)) return {file, std::nullopt, false};
+    if (file != draft && file_has_scenario(file, text)) return {file, std::nullopt, false};
     std::error_code none;
-    if (std::filesystem::exists(std::filesystem::symlink_status(file, none))) continue;
+    if (file != draft && std::filesystem::exists(std::filesystem::symlink_status(file, none))) continue;
     OutputFile output(file);
     output.write(text);
+    if (file == draft) return {file, output.commit(), true};
     if (output.commit_as_new(file)) return {file, std::nullopt, true};  // another program may have been faster
     if (output.problem()) return {"", output.problem(), false};
   }
@@ -63,12 +63,7 @@ EarlyFolder::~EarlyFolder() {
 }
 
 std::optional<std::string> write_scenario_file(const std::string& file, const std::string& scenario) {
-  const std::string text = with_folders_relative_to(scenario, file);
-  if (!place_of_output(file) || kind_of_file(file) != FileKind::SavedFailure) return write_file(file, text);
-  if (file_has_scenario(file, text)) return {};
-  const SavedScenario saved = save_under_free_name(std::filesystem::path(file).replace_extension().string(), text, "");
-  return file + " is a saved failure, and is not overwritten; " +
-         saved.problem.value_or("the scenario is in " + saved.file);
+  return write_file(file, with_folders_relative_to(scenario, file));
 }
 
 }  // namespace faultline::tools

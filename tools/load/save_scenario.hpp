@@ -31,8 +31,7 @@ class EarlyFolder {
   std::vector<std::filesystem::path> made_;  // the innermost one first
 };
 
-/// Writes the scenario to the file that the user has named. If that is another saved failure, the scenario gets a name
-/// beside it, as from save_failure(). Returns a sentence if the scenario is not in `file`.
+/// Writes the scenario to the file that the user has named. Returns a sentence if that fails.
 std::optional<std::string> write_scenario_file(const std::string& file, const std::string& text);
 
 }  // namespace faultline::tools

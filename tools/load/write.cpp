@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "sim/core/output_file.hpp"
+#include "tools/load/output_guard.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {
@@ -40,6 +41,7 @@ std::optional<std::string> why_not_writable_folder(const std::string& folder) {
 }
 
 std::optional<std::string> write_file(const std::string& file, std::string_view bytes) {
+  if (auto why = why_not_replaceable(file)) return why;
   OutputFile output(file);
   output.write(bytes);
   return output.commit();

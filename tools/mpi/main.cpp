@@ -138,7 +138,7 @@ class RankCommandLine {
     options.option("--seed", Argument::text("N"), seed_, "Use this seed instead of the one in the file");
     options.option("--set", Argument::text("PATH=VALUE"), run_.sets,
                    "Override a scenario value, as in `faultline run`");
-    options.option("--trace", Argument::output("OUT"), run_.report.trace, "Write a trace to this file");
+    options.option("--trace", Argument::output("OUT", Writes::Trace), run_.report.trace, "Write a trace to this file");
     options.flag("--json", run_.report.json, "Print one JSON document instead of text");
     options.flag("--quiet", run_.report.quiet, "Print only the verdict");
     options.option("--seeds", Argument::text("A..B"), seeds_.seeds,
@@ -147,7 +147,7 @@ class RankCommandLine {
     options.option(
         "--jobs", Argument::number(1, 1024), ranks_.jobs,
         "With --seeds: number of worker processes in each rank, which does not affect the results. Default: 1");
-    options.option("--junit", Argument::output("OUT", Writes::Markup), seeds_.junit,
+    options.option("--junit", Argument::output("OUT", Writes::Junit), seeds_.junit,
                    "With --seeds: write a JUnit report for CI to this file");
   }
 

@@ -79,7 +79,7 @@ void MachineOptions::check(const Loaded& loaded) const {
             "--stop-at " + time_text(*stop_at) + " is after the end of the run at " + time_text(loaded.scenario.until));
   std::error_code none;
   if (logs.empty() || !std::filesystem::exists(logs, none)) return;
-  for (const std::string& name : names) note_output({"--logs", log_file_of(name), Writes::File});
+  for (const std::string& name : names) note_output({"--logs", log_file_of(name), Writes::Log});
 }
 
 std::vector<std::string> names_of_computers(const Scenario& scenario) {

@@ -1,0 +1,2 @@
+std::ofstream report("report.html");  // bad: unguarded-write
+std::ifstream input("scenario.json");

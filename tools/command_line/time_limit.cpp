@@ -1,0 +1,52 @@
+#include "tools/command_line/time_limit.hpp"
+
+#include <cerrno>
+#include <csignal>
+#include <system_error>
+
+#include "tools/command_line/interrupt.hpp"
+
+namespace faultline::tools {
+namespace {
+
+std::optional<std::chrono::steady_clock::time_point> end_of_time_limit;
+
+/// SIGALRM belongs to the watchdog of a rank, and SIGRTMIN + 7 to that of a machine.
+int signal_of_time_limit() { return SIGRTMIN + 8; }
+
+}  // namespace
+
+TimeLimit::TimeLimit(std::optional<Duration> time) {
+  if (!time || end_of_time_limit) return;
+  sigevent event{};
+  event.sigev_notify = SIGEV_SIGNAL;
+  event.sigev_signo = signal_of_time_limit();
+  if (timer_create(CLOCK_MONOTONIC, &event, &timer_.emplace()) != 0)
+    throw std::system_error(errno, std::generic_category(), "cannot create a timer for --for");
+  std::signal(signal_of_time_limit(), [](int) { Interrupt::ask(); });
+  end_of_time_limit = std::chrono::steady_clock::now() + *time;
+  const auto seconds = std::chrono::floor<std::chrono::seconds>(*time);
+  const itimerspec once{.it_interval = {}, .it_value = {seconds.count(), (*time - seconds).count()}};
+  timer_settime(*timer_, 0, &once, nullptr);
+}
+
+TimeLimit::~TimeLimit() {
+  if (!timer_) return;
+  timer_delete(*timer_);
+  end_of_time_limit.reset();
+}
+
+std::optional<std::chrono::milliseconds> TimeLimit::left() {
+  if (!end_of_time_limit) return {};
+  return std::chrono::floor<std::chrono::milliseconds>(*end_of_time_limit - std::chrono::steady_clock::now());
+}
+
+bool TimeLimit::has_expired() { return end_of_time_limit && std::chrono::steady_clock::now() >= *end_of_time_limit; }
+
+void add_time_limit_option(Options& options, std::optional<Duration>& time, const std::string& without_limit) {
+  options.option("--for", Argument::time(), time,
+                 "Stop after this real time, such as 60s, even during a run, and report the results so far" +
+                     (without_limit.empty() ? "" : ". Default: " + without_limit));
+}
+
+}  // namespace faultline::tools

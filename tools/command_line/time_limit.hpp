@@ -1,0 +1,33 @@
+// time_limit.hpp: the option --for, which interrupts a command as Ctrl-C does.
+//
+// A command with several phases divides left() among them, so that the limit seldom has to cut one short.
+#pragma once
+#include <chrono>
+#include <ctime>
+#include <optional>
+
+#include "tools/command_line/options.hpp"
+
+namespace faultline::tools {
+
+/// Sets Interrupt::asked() after that much real time, also for each later Interrupt. It does nothing without a time, or
+/// inside another TimeLimit.
+class TimeLimit {
+ public:
+  explicit TimeLimit(std::optional<Duration>);
+  ~TimeLimit();
+  TimeLimit(const TimeLimit&) = delete;
+  TimeLimit& operator=(const TimeLimit&) = delete;
+
+  /// Returns nothing without a limit, and a negative time after it.
+  static std::optional<std::chrono::milliseconds> left();
+  static bool has_expired();
+
+ private:
+  std::optional<timer_t> timer_;
+};
+
+/// `without_limit` ends the help text, if a command has a default.
+void add_time_limit_option(Options&, std::optional<Duration>&, const std::string& without_limit = {});
+
+}  // namespace faultline::tools
