@@ -1,4 +1,4 @@
-// default_checks.hpp: the violations of machines that need no key in the scenario, and that earlier releases lacked.
+// default_checks.hpp: the violations of machines that need no key in the scenario.
 #pragma once
 #include <algorithm>
 #include <chrono>
@@ -6,9 +6,9 @@
 namespace faultline::default_checks {
 
 // Values of Violation::code.
-inline constexpr const char* unhandled_error = "unhandled-error";  ///< was ok, if the command restarted
-inline constexpr const char* unreceived = "unreceived";            ///< was ok
-inline constexpr const char* keeps_failing = "keeps-failing";      ///< was inconclusive, as the next two
+inline constexpr const char* unhandled_error = "unhandled-error";
+inline constexpr const char* unreceived = "unreceived";
+inline constexpr const char* keeps_failing = "keeps-failing";
 inline constexpr const char* never_healthy = "never-healthy-again";
 inline constexpr const char* never_serves = "never-serves-again";
 

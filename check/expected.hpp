@@ -27,10 +27,15 @@ std::string_view name_of(Verdict);
 ///   Module.CHECK       the property of that module, such as "EagerReliableBroadcast.beb.VALALL"
 /// PROGRESS is inconclusive if a finding of the outermost module says "no progress", and else ok.
 /// ALWAYS is inconclusive if no such mark was evaluated. UNREACHABLE is ok if no such mark was reached.
-/// If `expect.verdict` is "violated", the other properties do not matter. Otherwise, the other properties of the
-/// outermost module must have this verdict, and no property of another module may be violated. If the verdict is "ok",
-/// some of them may be not exercised. expect_migration.hpp covers the files of the first releases.
+/// If `expect.verdict` is "violated", the other properties may be ok or inconclusive. Otherwise, the other properties
+/// of the outermost module must have this verdict. If the verdict is "ok", some of them may be not exercised.
+///
+/// A violation passes only if the file names it: by its signature, or by its property if the file has no signature of
+/// that property. The only exception is a bare "violated", which stands for exactly one violated property.
 std::vector<std::string> surprises(const Expect&, std::span<const Finding>);
+
+/// Whether the file expects a violation, as those of `fuzz`, `shrink` and `explore` do.
+bool expects_violation(const Expect&);
 
 /// The expectation that this property is violated. `module` is its place in the stack; empty: the outermost one. If a
 /// scenario file cannot name the property, it is the expectation that any property is.

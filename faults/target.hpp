@@ -72,12 +72,6 @@ struct TargetDescription {
   /// Makes a campaign's summary list exactly the messages and fault types that apply to the scenario.
   void (*fit_summary)(const Scenario&, TriedSummary&) = nullptr;
 
-  /// Returns the run with this number near a saved failure, for a regression test of programs whose timing changes
-  /// with each build. `missed` contains the indexes of the faults whose trigger no longer fires.
-  Scenario (*vary)(const Scenario& saved, std::uint64_t number, const std::set<std::size_t>& missed) = nullptr;
-  /// Imitates such a change of timing.
-  Scenario (*drift)(const Scenario& saved, std::uint64_t number) = nullptr;
-
   /// Returns what reports call the system, if that is not the name of its algorithm.
   std::string (*title)(const Scenario&) = nullptr;
 };

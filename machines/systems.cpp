@@ -4,11 +4,11 @@
 
 #include "faults/shrinking/scenario_parts.hpp"
 #include "kernel/machine.hpp"
+#include "machines/host/changed_inputs.hpp"
 #include "machines/host/host_facts.hpp"
 #include "machines/host/machine_programs.hpp"
 #include "machines/host/missing_inputs.hpp"
 #include "machines/host/other_inputs.hpp"
-#include "machines/regression/machine_regression.hpp"
 #include "machines/report/evidence_entries.hpp"
 #include "machines/report/machine_entries.hpp"
 #include "machines/report/machine_page.hpp"
@@ -147,9 +147,9 @@ template <class Base> class OnSimulatedKernel : public Base {
     add_variables_of_shell(scenario);
     return scenario;
   }
-  std::optional<Scenario> with_baseline(const Scenario& scenario, std::chrono::milliseconds shrinking_time,
-                                        const std::function<bool()>& goes_on) const override {
-    return with_regression_baseline(scenario, shrinking_time, goes_on);
+  std::string hash_of_settings(const Scenario& scenario) const override { return hash_of_configuration(scenario); }
+  ChangedInputs find_changes(const HostFacts& saved, const Scenario& scenario, const RunFacts& run) const override {
+    return changed_inputs(saved, scenario, run);
   }
   std::vector<std::string> shell_variables(const Scenario& scenario) const override {
     return variables_of_shell_in(scenario);
@@ -160,14 +160,6 @@ template <class Base> class OnSimulatedKernel : public Base {
   }
   std::string regression_setting(const Scenario& scenario) const override {
     return setting_for_shell_path(scenario.host);
-  }
-  Duration regression_length(Duration length) const override { return 2 * length; }
-  /// A schedule fixes the order of events, so a file that has one needs no variations.
-  std::shared_ptr<RegressionTarget> make_regression_target(const RunArguments& arguments, const Loaded& loaded,
-                                                           const RunResult& saved,
-                                                           const Console& console) const override {
-    if (!loaded.scenario.schedule.empty()) return {};
-    return make_machine_regression_target(arguments, loaded, saved, console);
   }
 };
 

@@ -53,7 +53,8 @@ void LastWords::see_outside_panic(std::string_view line) {
   const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
   if (line.substr(indent).starts_with("+-")) return;  // Python draws a border around an exception group
   if (line.substr(indent).starts_with("| ")) line.remove_prefix(indent + 2);
-  if (is_in_traceback ? line.starts_with("  File ") : !error.empty() && follows_exception(line)) add_frame(line);
+  const bool is_python_frame = line.starts_with("  File ") || line.starts_with("    assert ");
+  if (is_in_traceback ? is_python_frame : !error.empty() && follows_exception(line)) add_frame(line);
   if (line.empty() || follows_exception(line)) return;
   const bool is_indented = line.starts_with(' ') || line.starts_with('\t');
   const auto track = [&](std::string& kept, std::uint32_t& age, bool is_new) {

@@ -4,22 +4,16 @@
 // a violation disappear, but they fix nothing.
 #pragma once
 #include <string>
-#include <vector>
 
 #include "sim/engine/facts.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "tools/system/changed_inputs.hpp"
 
 namespace faultline::tools {
 
 /// The value of HostFacts::configuration: a hash of the machines or the protocol, without their location, stalls and
 /// requests.
 std::string hash_of_configuration(const Scenario&);
-
-struct ChangedInputs {
-  bool configuration = false;
-  std::vector<std::string> files{}, variables{};
-  bool empty() const { return !configuration && files.empty() && variables.empty(); }
-};
 
 /// Compares the scenario, and the files that its run has just read, with what was saved. A file that only one of the
 /// two runs read is no change, because a failing run and a passing run execute different code.

@@ -35,21 +35,6 @@ class JobPlan : public Plan {
     sort_by_time(added());
   }
 
-  /// The program may have changed, so its messages may have other positions, and come later.
-  void loosen_faults() {
-    constexpr Odds widens{1, 3};
-    for (Fault& fault : scenario.faults) {
-      const auto loosen = [&](auto& what) {
-        if constexpr (requires { what.first, what.count; })
-          if (chance(widens)) what.first = between(std::max<std::uint64_t>(what.first, 3) - 2, what.first + 2);
-      };
-      std::visit(loosen, fault.what);
-      if (half()) fault.at += between({}, fault.at.time_since_epoch()) - fault.at.time_since_epoch() / 2;
-      if (fault.lasts && half()) fault.lasts = std::min(*fault.lasts + any_delay(), std::max(*fault.lasts, room()));
-    }
-    if (half()) add_jitter();
-  }
-
  private:
   bool has(std::string_view kind) const { return std::ranges::contains(model.only, kind); }
   /// The longest fault. The job should still finish after two in a row.
@@ -166,16 +151,6 @@ Scenario generate_job_run(const FuzzTarget& target, const Recipe& recipe) {
   scenario.seed = recipe.seed;
   if (recipe.activity)
     patterns::JobPlan(scenario, target.outside ? unreliable : target.custom, *recipe.activity).add_faults();
-  return scenario;
-}
-
-Scenario vary_job_run(const Scenario& saved, std::uint64_t number) {
-  constexpr std::uint64_t seed_limit = 1'000'000'000;  // short enough to read in a command
-  Scenario scenario = saved;
-  scenario.seed = Draws(Key(mix(saved.seed) + number, stream("variations"))).below(seed_limit);
-  Time end{};
-  for (const Fault& fault : saved.faults) end = std::max(end, fault.at + fault.lasts.value_or(Duration{}));
-  patterns::JobPlan(scenario, {}, {.job_end = end}).loosen_faults();
   return scenario;
 }
 

@@ -14,8 +14,6 @@ inline constexpr SearchWeights job_search_weights{
 
 std::vector<std::string> kinds_of_job_faults(const Scenario&, const std::optional<CustomModel>&);
 Scenario generate_job_run(const FuzzTarget&, const Recipe&);
-/// A run near a saved failure, as for vary_real_run().
-Scenario vary_job_run(const Scenario& saved, std::uint64_t number);
 
 // mpi_traffic.cpp
 ObservedRun observe_job_run(const FuzzTarget&, const PlannedRun&, const Scenario&, TrialOptions);

@@ -6,7 +6,6 @@
 #include "machines/search/mpi_job.hpp"
 #include "machines/search/open_results.hpp"
 #include "machines/search/random_faults.hpp"
-#include "machines/search/real_variation.hpp"
 #include "machines/search/runs.hpp"
 #include "machines/search/shrink_plan.hpp"
 #include "machines/search/styles.hpp"
@@ -23,8 +22,6 @@ TargetDescription describe_native_nodes() {
   target.shrink_plan = shrinking::quick_plan;
   target.why_unfinished = why_nodes_are_unfinished;
   target.why_undecided = why_nodes_are_undecided;
-  target.vary = vary_real_run;
-  target.drift = with_timing_drift;
   return target;
 }
 

@@ -16,8 +16,8 @@ bool was_saved_by_released_explore(const Scenario& s) {
 void migrate_scenario(json_text::Value file, Scenario& s) {
   if (s.expect.verdict == Verdict::Violated) return;
   const auto is_violation = [](const auto& named) { return named.second == Verdict::Violated; };
-  if (std::ranges::any_of(s.expect.properties, is_violation)) s.expect.is_unversioned = !file.find("version");
-  else if (!file.find("unconfirmed")) s.unconfirmed = was_saved_by_released_explore(s);
+  if (std::ranges::any_of(s.expect.properties, is_violation)) return;
+  if (!file.find("unconfirmed")) s.unconfirmed = was_saved_by_released_explore(s);
 }
 
 }  // namespace faultline

@@ -81,7 +81,10 @@ void ScenarioReader::scenario(Value root) {
              {"storage", storage(out_.storage)},
              {"disk_model", only_machines(word(out_.disk_model))},
              {"sync_when_ready", only_machines(flag(out_.sync_when_ready))},
-             {"must_recover", only_machines(flag(out_.must_recover))},
+             {"must_recover", only_machines([this](Value v) {
+                flag(out_.must_recover)(v);
+                out_.is_application = out_.must_recover;
+              })},
              {"date", only_machines([this](Value v) {
                 if (v.is(JsonType::String) && v.string() == "certificates") {
                   if (!out_.machines.empty()) out_.date = first_day_of_certificates(out_.machines.front().here);
@@ -112,15 +115,7 @@ void ScenarioReader::scenario(Value root) {
          });
   if (has_machines) refuse_lies_of_machines(root);
   if (const auto twins = root.find("twins")) check_twins(*twins);
-  if (!root.find("workload") && find_workload(out_.protocol.algorithm)) {
-    Work work;  // a program for Maelstrom needs no more than this
-    work.every = {Exponential{std::chrono::milliseconds(100)}, {}, {}};
-    work.count = work.default_count();
-    for (std::string_view request : find_workload(out_.protocol.algorithm)->requests) {
-      work.request = request;
-      if (!request.empty() || out_.workload.empty()) out_.workload.push_back(work);
-    }
-  }
+  complete_node_scenario(out_, root.find("workload").has_value());
   check_triggers_of(root);
   add_repetitions();
   migrate_scenario(root, out_);

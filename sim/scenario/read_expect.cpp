@@ -21,6 +21,7 @@ ScenarioReader::Read ScenarioReader::verdict(Verdict& out) {
 ScenarioReader::Read ScenarioReader::expect(Expect& out) {
   return [this, &out](Value v) {
     if (!v.is(JsonType::Object)) return verdict(out.verdict)(v);
+    const auto signature = [this](Value x, std::string& to) { text(to)(x); };
     Members members{{"verdict", verdict(out.verdict)},
                     {"properties",
                      [&](Value x) {
@@ -31,6 +32,7 @@ ScenarioReader::Read ScenarioReader::expect(Expect& out) {
                          verdict(out.properties[member.name()])(member);
                        }
                      }},
+                    {"signatures", each(out.signatures, "signatures", signature)},
                     {"latency", latency_limits(out.limits)},
                     {"outage", [&](Value x) { limit(out.limits.outage.emplace())(x); }},
                     {"downtime", [&](Value x) { limit(out.limits.downtime.emplace())(x); }},

@@ -189,7 +189,7 @@ struct Expect {
   Verdict verdict = Verdict::Ok;
   std::map<std::string, Verdict> properties{};  ///< by check name; those not named follow `verdict`
   Limits limits{};
-  bool is_unversioned = false;  ///< its file may be older than some properties; see migration.hpp
+  std::vector<std::string> signatures{};  ///< of the accepted violations (check/signature.hpp); the first must occur
   bool operator==(const Expect&) const = default;
 };
 
@@ -234,7 +234,8 @@ struct Scenario {
   /// From this time on, a run of machines finishes once it has recovered (machines/runtime/early_finish.hpp).
   std::optional<Time> finish_from{};
   std::optional<Time> fast_from{};     ///< from then on, machines are in fast mode (docs/reference/linux.md)
-  bool must_recover = false;           ///< a service that never serves or is never healthy again is a violation
+  bool must_recover = true;            ///< a service that never serves or is never healthy again is a violation
+  bool is_application = false;         ///< "must_recover" is written as true, as for Compose, which adds random faults
   std::optional<std::int32_t> date{};  ///< on which machines boot, in days since 1970
 };
 

@@ -234,17 +234,17 @@ std::string work(const Work& w) {
 std::string verdict(Verdict v) {
   return v == Verdict::Ok ? "\"ok\"" : v == Verdict::Violated ? "\"violated\"" : "\"inconclusive\"";
 }
-
 std::string time_limit(const Limit<Duration>& l) { return quote(to_text(l)); }
 std::string count_limit(const Limit<std::uint64_t>& l) {
   return l.comparison == Comparison::Equal ? to_text(l) : quote(to_text(l));
 }
 
 std::string expect(const Expect& e) {
-  if (e.properties.empty() && e.limits.empty()) return verdict(e.verdict);
+  if (e.properties.empty() && e.signatures.empty() && e.limits.empty()) return verdict(e.verdict);
   Object o;
   o.put("verdict", e.verdict, Verdict::Ok, verdict)
       .put("properties", e.properties, {}, [](const auto& m) { return named(m, verdict); })
+      .put("signatures", e.signatures, {}, [](const auto& list) { return array(list, quote); })
       .put("latency", e.limits.latency, {},
            [](const auto& m) { return named(m, [](const auto& limits) { return named(limits, time_limit); }); })
       .put("outage", e.limits.outage, time_limit)
@@ -369,8 +369,8 @@ std::string to_json(const Scenario& s) {
   };
   const auto one_fault = [&](const Fault& f) { return fault(f, {who}); };
   Object o;
-  if (!s.expect.is_unversioned) o.put("version", whole(scenario_file_version));
-  o.put("name", s.name, std::string{}, quote)
+  o.put("version", whole(scenario_file_version))
+      .put("name", s.name, std::string{}, quote)
       .put("about", s.about, std::string{}, prose)
       .put("seed", s.seed, std::uint64_t{1}, whole<std::uint64_t>)
       .put("reseed", s.reseeds, {}, [&](const auto& list) { return array(list, one_reseed); });
@@ -379,7 +379,7 @@ std::string to_json(const Scenario& s) {
   o.put("twins", s.processes.twins, {}, processes)
       .put("clients", s.processes.clients, std::uint32_t{0}, whole<std::uint32_t>);
   if (s.machines.empty() || s.protocol != protocol_of_machines(placed_machines(s)))
-    o.put("protocol", protocol(s.protocol));
+    o.put("protocol", protocol(with_stated_requests(s.protocol)));
   o.put("network", s.network, {}, [&](const Network& n) { return network(n, who); })
       .put("clocks", s.clocks, {}, [&](const auto& list) { return array(list, one_clock); })
       .put("storage", s.storage, {}, storage)

@@ -4,8 +4,6 @@
 
 #include "check/judge.hpp"
 #include "protocols/catalog.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
 
 using namespace faultline;
 
@@ -33,7 +31,9 @@ std::vector<Finding> run() {
 }  // namespace
 
 TEST_CASE("a file that names no property speaks of the run") {
-  CHECK(surprises({.verdict = Verdict::Violated, .properties = {}}, run()) == Names{});
+  CHECK(surprises({.verdict = Verdict::Violated, .properties = {}}, run()) ==
+        Names{R"(2 properties are violated, expected one; to accept that, set "expect" to {"verdict": "violated", )"
+              R"("properties": {"Detector.FD-ACC": "violated", "Top.pl.NODUP": "violated"}})"});
   CHECK(surprises({}, run()) == Names{"the run is violated, expected ok"});
   CHECK(surprises({}, std::vector{finding("", "NODUP", Verdict::Ok)}) == Names{});
 }
@@ -104,12 +104,13 @@ TEST_CASE("a name is that of the outermost module, else of the others, else of o
 
 TEST_CASE("what is not named is as the verdict says, and no inner module is violated unawares") {
   Expect expect{.verdict = Verdict::Ok, .properties = {{"FD-ACC", Verdict::Violated}}};
-  CHECK(surprises(expect, run()) == Names{"AGREE is inconclusive, expected ok (it is not named)",
-                                          "Top.pl.NODUP is violated, expected ok (it is not named)"});
-  SECTION("where a violation is expected the rest is open") {
-    expect.verdict = Verdict::Violated;
-    CHECK(surprises(expect, run()) == Names{});
-  }
+  const std::string open = R"(AGREE is inconclusive, expected ok; to accept that, add "AGREE": "inconclusive" )"
+                           R"(to "properties" in "expect")";
+  const std::string violated = R"(Top.pl.NODUP is violated; to accept that, add "Top.pl.NODUP": "violated" )"
+                               R"(to "properties" in "expect")";
+  CHECK(surprises(expect, run()) == Names{open, violated});
+  expect.verdict = Verdict::Violated;
+  CHECK(surprises(expect, run()) == Names{violated});
 }
 
 TEST_CASE("PROGRESS names the finding that says no progress, whatever its port calls it") {
@@ -123,47 +124,23 @@ TEST_CASE("PROGRESS names the finding that says no progress, whatever its port c
   CHECK(surprises(expect(Verdict::Inconclusive), std::vector{safe}) == Names{"PROGRESS is ok, expected inconclusive"});
 }
 
-/// The expectation of a file that names only CONVERGE. Rewriting the file must not change it.
-static Expect expect_converge(Verdict verdict, const std::string& version = "") {
-  const std::string text = "{" + version + R"("processes": 3, "protocol": "P", "until": "1s",
-    "expect": {"properties": {"CONVERGE": ")" +
-                           std::string(name_of(verdict)) + "\"}}}";
-  const auto scenario = std::get<Scenario>(read_scenario(text, "f.json"));
-  CHECK(std::get<Scenario>(read_scenario(to_json(scenario), "f.json")).expect == scenario.expect);
-  return scenario.expect;
-}
-
-TEST_CASE("only a file without a version that expects a violation need not name the properties added since") {
-  Finding value = finding("", "VALUE", Verdict::Violated);
-  const auto with_converge = [&](Verdict v, const std::string& version) {
-    return surprises(expect_converge(v, version), std::vector{finding("", "CONVERGE", v), value});
+TEST_CASE("the first signature must occur, the others may, and no further one") {
+  const auto violated = [](std::string module, const char* code, std::string cause) {
+    Finding f = finding(std::move(module), "LIN", Verdict::Violated);
+    f.violation = Violation{code, "", {}, std::move(cause)};
+    return f;
   };
-  const Names unnamed{"VALUE is violated, expected ok (it is not named)"};
-  for (const char* label : {"AE1", "CRDT5", "ECS3", "QS3"}) {
-    value.label = label;
-    CHECK(with_converge(Verdict::Violated, "") == Names{});
-    CHECK(with_converge(Verdict::Violated, R"("version": 1,)") == unnamed);
-    CHECK(with_converge(Verdict::Ok, "") == unnamed);
-  }
-  value.label = "CRDT2";
-  CHECK(with_converge(Verdict::Violated, "") == unnamed);
-}
-
-TEST_CASE("a file without a version need not name SPREAD only if a damaged disk leaves it open") {
-  const auto with = [](Verdict converge, Verdict is, Reason reason, Needs broken = Needs::None) {
-    Finding spread = finding("", "SPREAD", is);
-    spread.label = "CRDT3";
-    spread.reason = reason;
-    spread.broken_assumptions = broken;
-    return surprises(expect_converge(converge), std::vector{finding("", "CONVERGE", converge), spread});
-  };
-  const Names open{"SPREAD is inconclusive, expected ok (it is not named)"};
-  CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::BrokenAssumption) == Names{});
-  CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::BrokenAssumption, Needs::Recovery) == Names{});
-  CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::BrokenAssumption, Needs::Fair) == open);
-  CHECK(with(Verdict::Violated, Verdict::Inconclusive, Reason::Undecided) == open);
-  CHECK(with(Verdict::Ok, Verdict::Inconclusive, Reason::BrokenAssumption) == open);
-  CHECK(with(Verdict::Violated, Verdict::Violated, {}) == Names{"SPREAD is violated, expected ok (it is not named)"});
+  const Expect expect{.verdict = Verdict::Violated,
+                      .properties = {{"LIN", Verdict::Violated}},
+                      .signatures = {"LIN: stale, db", "Top.log[].LIN: lost"}};
+  const Finding saved = violated("", "stale", "db\nline 3"), inner = violated("Top.log[7]", "lost", "");
+  CHECK(surprises(expect, std::vector{saved}) == Names{});
+  CHECK(surprises(expect, std::vector{saved, inner}) == Names{});
+  CHECK(surprises(expect, std::vector{saved, violated("Top.log[7]", "stale", "")}).size() == 1);
+  CHECK(surprises(expect, std::vector{violated("", "stale", "cache"), inner}).size() == 2);
+  Finding twice = saved;
+  twice.later.push_back({{"stale", "", {}, "cache"}});
+  CHECK(surprises(expect, std::vector{twice}).size() == 1);
 }
 
 TEST_CASE("the names that a file may use are those of the stack") {

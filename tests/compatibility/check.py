@@ -37,6 +37,12 @@ PARTS = {
     "c": {"c_programs": offered.c_program},
 }
 
+# These runs have a violation that their file does not name, which earlier releases accepted. They now exit with 1.
+UNNAMED_VIOLATIONS = {
+    ("scenarios", "written/FloodingConsensus-CAGR.json"),  # FD-ACC
+    ("protocol_scenarios", "lock run lock/saved/lock-MUTEX.json --set protocol.invariants=true"),  # ALWAYS
+}
+
 
 def releases_in(root):
     return sorted(path for path in root.iterdir() if re.fullmatch(r"[0-9a-f]{7,}", path.name))
@@ -70,6 +76,8 @@ def try_release(release, build, sections):
     for section, try_entry in sections.items():
         for entry in manifest.get(section, []):
             place = f"{release.name}: {section}: {name_of(entry)}"
+            if (section, name_of(entry)) in UNNAMED_VIOLATIONS:
+                entry = {**entry, "exit": 1}
             try:
                 why_not = try_entry(build, entry)
                 if why_not:

@@ -5,6 +5,21 @@
 
 using namespace faultline::command;
 using Catch::Matchers::Contains;
+using Catch::Matchers::EndsWith;
+using Catch::Matchers::StartsWith;
+
+static void check_fixed(const std::string& arguments) {
+  const Ran ran = call(arguments);
+  INFO(arguments);
+  CHECK(ran.code == 0);
+  CHECK_THAT(ran.out, StartsWith("fixed: nothing is violated in "));
+}
+
+/// The options of the command that reproduces a longer or nearby run.
+static std::string options_in(const Ran& ran) {
+  const std::size_t options = ran.out.find(" --seed ");
+  return ran.out.substr(options, ran.out.size() - options - 1);
+}
 
 TEST_CASE("a saved failure fails as a regression until its bug is gone") {
   const Folder folder;
@@ -17,9 +32,31 @@ TEST_CASE("a saved failure fails as a regression until its bug is gone") {
   CHECK_THAT(red.out, Contains("not fixed: CAGR is violated") && Contains("1 as expected, 1 not as expected"));
   CHECK_THAT(read(folder / "j.xml"), Contains(R"(tests="2" failures="1")") && Contains(" --regression</failure>"));
 
-  const Ran green = call("run " + saved + " --regression --quiet --set faults=[] --set network={} --set until=5s");
-  CHECK(green.code == 0);
-  CHECK(green.out == "fixed: nothing is violated\n");
+  const Ran without_faults =
+      call("run " + saved + " --regression --quiet --set faults=[] --set network={} --set until=5s");
+  CHECK(without_faults.code == 3);
+  CHECK(without_faults.out == "inconclusive: --set has changed the faults or stalls that showed the bug\n");
+}
+
+TEST_CASE("a failure that is not shrunk expects its violations too") {
+  const Folder folder;
+  const std::string saved = folder / "FloodingConsensus-CAGR.json";
+  const std::string fuzz = "fuzz FloodingConsensus --model outside --property CAGR --jobs 1 --no-shrink --out ";
+  REQUIRE(call(fuzz + (folder / "")).code == 1);
+  CHECK(call("run " + saved).code == 0);
+  CHECK(call("run " + saved + " --regression").code == 1);
+  CHECK(call("run " + saved + R"( --set 'expect.signatures.0="CAGR: another-code"')").code == 1);
+}
+
+TEST_CASE("a bug whose timeouts have changed is not called fixed") {
+  const std::string run =
+      "run examples/store/lost-write.json --regression --quiet --set protocol.parameters.ViewstampedReplication.";
+  for (const std::string tick : {"20ms", "100ms", "130ms"}) {
+    const Ran moved = call(run + "tick=" + tick);
+    INFO(tick << ": " << moved.out);
+    REQUIRE(moved.code == 1);
+  }
+  check_fixed(run + "keeps_log=true");
 }
 
 TEST_CASE("a regression is one run") {
@@ -72,8 +109,8 @@ TEST_CASE("a regression that does not exercise its property is not called fixed"
     "workload": [{"request": "Send", "by": 0, "to": 1, "at": "100ms"}],
     "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
   const std::string run = "run " + file + " --regression --quiet";
-  CHECK(call(run).out == "fixed: nothing is violated\n");
-  CHECK(call(run + " --set until=100ms").out == "fixed: nothing is violated\n");  // in a longer run
+  check_fixed(run);
+  check_fixed(run + " --set until=100ms");  // in a longer run
   const Ran cut = call(run + " --set workload=[] --junit " + (folder / "j.xml"));
   CHECK(cut.code == 3);
   CHECK_THAT(cut.out, Contains("inconclusive: NODUP was not exercised") && Contains(R"(a later "until")"));
@@ -93,9 +130,9 @@ TEST_CASE("a violation that has only moved behind the end of a regression is not
   const std::string run = "run " + file + " --regression --quiet --set network.links.0.latency=2s";
   const Ran late = call(run);
   CHECK(late.code == 1);
-  CHECK(late.out == "not fixed: NODUP is violated in a longer run; reproduce it with --set until=2.4s\n");
+  CHECK_THAT(late.out, StartsWith("not fixed: NODUP is violated in a longer run\n") && EndsWith(" until=2400ms\n"));
   CHECK(call(run + " --set until=2.4s").out == "not fixed: NODUP is violated\n");
-  CHECK(call(run + " --set network.links.0.duplication=0").out == "fixed: nothing is violated\n");
+  check_fixed(run + " --set network.links.0.duplication=0");
 }
 
 TEST_CASE("a violation that has only moved to other seeds is not called fixed") {
@@ -104,12 +141,11 @@ TEST_CASE("a violation that has only moved to other seeds is not called fixed") 
     "workload": [{"request": "Send", "by": 0, "to": 1, "at": "100ms"}], "network": {"duplication": "100%"},
     "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
   const std::string run = "run " + file + " --regression --quiet --set network.duplication=3%";
-  REQUIRE(call(run + " --nearby 1").out == "fixed: nothing is violated\n");
+  check_fixed(run + " --nearby 1");
   const Ran rare = call(run);
   CHECK(rare.code == 1);
   REQUIRE_THAT(rare.out, Contains("not fixed: NODUP is violated in nearby run"));
-  const std::size_t options = rare.out.find(" --seed ");
-  CHECK(call(run + rare.out.substr(options, rare.out.size() - options - 1)).out == "not fixed: NODUP is violated\n");
+  CHECK(call("run " + file + " --regression --quiet" + options_in(rare)).out == "not fixed: NODUP is violated\n");
 }
 
 TEST_CASE("a regression whose property is open only in the longer run is not called fixed") {
@@ -120,9 +156,10 @@ TEST_CASE("a regression whose property is open only in the longer run is not cal
     "expect": {"verdict": "violated", "properties": {"RESP": "violated"}}})");
   const Ran open = call("run " + file + " --regression --quiet");
   CHECK(open.code == 3);
-  CHECK(open.out ==
-        "inconclusive: RESP is inconclusive in a longer run (no progress); reproduce it with --set until=60s\n");
-  CHECK(call("run " + file + " --regression --quiet --set faults=[]").out == "fixed: nothing is violated\n");
+  CHECK_THAT(open.out, StartsWith("inconclusive: in a longer run, RESP is inconclusive (no progress)\n") &&
+                           EndsWith(" until=1min\n"));
+  const std::string text = std::regex_replace(read(file), std::regex(R"("faults".*)"), "");
+  check_fixed("run " + folder.write("saved.json", text) + " --regression --quiet");
 }
 
 TEST_CASE("the longer run of a regression stops before it has too many faults") {
@@ -133,10 +170,7 @@ TEST_CASE("the longer run of a regression stops before it has too many faults") 
     "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
   const Ran ran = call("run " + file + " --regression --quiet");
   CHECK(ran.code == 0);
-  CHECK(
-      ran.out ==
-      "fixed: nothing is violated up to 38.4s; a longer run cannot be loaded: found \"5ms\", which generates more than "
-      "10,000 faults; set \"times\" or a longer interval\n");
+  CHECK_THAT(ran.out, Contains("(up to 38.4 s)") && Contains(R"(a longer run cannot be loaded: found "5ms")"));
 }
 
 TEST_CASE("the longer run of a regression stops at its limit of events, and says where", "[no_sanitize]") {
@@ -145,9 +179,9 @@ TEST_CASE("the longer run of a regression stops at its limit of events, and says
     "workload": [{"request": "Send", "by": 0, "to": 1, "at": "1s"},
                  {"request": "Send", "by": 0, "to": 1, "start": "19999ms", "every": "1us"}],
     "expect": {"verdict": "violated", "properties": {"NODUP": "violated"}}})");
-  const Ran ran = call("run " + file + " --regression --quiet");
+  const Ran ran = call("run " + file + " --regression --quiet --nearby 1");
   CHECK(ran.code == 0);
-  CHECK_THAT(ran.out, Contains("fixed: nothing is violated up to 20.499") && Contains("has too many events"));
+  CHECK_THAT(ran.out, Contains("(up to 20.5 s)") && Contains("a longer run has too many events"));
 }
 
 TEST_CASE("a schedule that breaks only an inner module leaves a regression open") {

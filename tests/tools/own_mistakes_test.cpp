@@ -193,6 +193,7 @@ TEST_CASE("a crash that fuzz finds has its story, and fails as a regression unti
   CHECK_THAT(read(saved),
              Contains("receives a request: Broadcast") && Contains("process 1 fails: the handler of Clumsy"));
   CHECK(call_clumsy({"run", saved}).code == 0);
+  CHECK(call_clumsy({"run", saved, "--set", "protocol.parameters.ClumsyBroadcast.mistake=assert"}).code == 1);
 
   const Ran red = call_clumsy({"run", saved, "--regression", "--quiet"});
   CHECK(red.code == 1);
@@ -200,7 +201,7 @@ TEST_CASE("a crash that fuzz finds has its story, and fails as a regression unti
   const Ran green = call_clumsy(
       {"run", saved, "--regression", "--quiet", "--set", "protocol.parameters.ClumsyBroadcast.mistake=none"});
   CHECK(green.code == 0);
-  CHECK(green.out == "fixed: nothing is violated\n");
+  CHECK_THAT(green.out, Catch::StartsWith("fixed: nothing is violated in "));
 }
 
 TEST_CASE("a sweep and a search name the handler that crashes") {

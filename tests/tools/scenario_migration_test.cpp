@@ -1,4 +1,4 @@
-// Scenario files of earlier releases keep their exit codes, and new files do not inherit their exceptions.
+// Scenario files of earlier releases still open.
 #include <catch2/catch.hpp>
 
 #include "sim/scenario/read.hpp"
@@ -7,7 +7,7 @@
 
 namespace faultline::command {
 
-TEST_CASE("a lost write fails a versioned file that expects only stale reads") {
+TEST_CASE("a lost write fails a file that expects only stale reads, and the message says what to add") {
   const std::string unversioned = R"({"processes": 3, "protocol": "QuorumStore", "until": "6s",
     "workload": [{"by": 0, "start": "400ms", "every": "20ms", "count": 10, "commands": {"Put": 1}, "keys": 3},
                  {"by": 2, "start": "1s", "every": "20ms", "count": 10, "commands": {"Get": 1}, "keys": 3}],
@@ -16,14 +16,11 @@ TEST_CASE("a lost write fails a versioned file that expects only stale reads") {
                {"at": "701ms", "fault": "crash", "target": [0, 1], "for": "100ms"}],
     "expect": {"properties": {"FRESH": "violated", "SPREAD": "inconclusive", "VISIBLE": "inconclusive"}}})";
   const Folder folder;
-  for (const std::string& text : {unversioned, to_json(std::get<Scenario>(read_scenario(unversioned, "")))}) {
-    const std::string run = "run " + folder.write("loss.json", text);
-    const Ran migrated = call(run);
-    CHECK(migrated.code == 0);
-    CHECK_THAT(migrated.out, Catch::Contains("warning: DURABLE"));
-    CHECK(call(run + " --set version=1").code == 1);
-    CHECK(call(run + " --set version=1 --set expect.properties.DURABLE=violated").code == 0);
-  }
+  const std::string run = "run " + folder.write("loss.json", unversioned);
+  const Ran lost = call(run);
+  CHECK(lost.code == 1);
+  CHECK_THAT(lost.out, Catch::Contains(R"(add "DURABLE": "violated" to "properties")"));
+  CHECK(call(run + " --set expect.properties.DURABLE=violated").code == 0);
 }
 
 TEST_CASE("a counterexample stays unconfirmed when its description changes") {

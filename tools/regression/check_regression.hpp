@@ -1,4 +1,8 @@
-// check_regression.hpp: decides whether the bug in a saved failure is fixed. See regression_target.hpp for the design.
+// check_regression.hpp: decides whether the bug in a saved failure is fixed, for every kind of system.
+//
+// One passing run shows little, because a change may only have delayed the violation or shifted the timing. "Fixed"
+// therefore requires that the saved run, longer runs and enough variations pass (variation.hpp, effort.hpp). If the
+// file records the inputs of its programs, one of them must also have changed.
 #pragma once
 #include <string>
 

@@ -5,6 +5,7 @@
 
 #include "check/mark_findings.hpp"
 #include "check/progress.hpp"
+#include "check/signature.hpp"
 #include "sim/core/words.hpp"
 #include "tools/cli.hpp"
 #include "tools/regression/saved_findings.hpp"
@@ -13,7 +14,8 @@ namespace faultline::tools {
 
 bool is_named_as_violated(const Expect& saved, const Finding& f) {
   return std::ranges::any_of(saved.properties, [&](const auto& named) {
-    return named.second == Verdict::Violated && (named.first == f.check || named.first == f.module + "." + f.check);
+    return named.second == Verdict::Violated &&
+           (named.first == f.check || named.first == f.module + "." + f.check || named.first == path_of_property(f));
   });
 }
 
@@ -69,12 +71,18 @@ static Reason why_not_held(const std::string& name, const std::vector<Finding>& 
   // These two have a finding only if they do not hold.
   bool has_held = name == progress_property.check || name == check_of(MarkKind::Unreachable);
   for (const Finding& f : findings) {
-    if (f.check != name && f.module + "." + f.check != name) continue;
+    if (f.check != name && f.module + "." + f.check != name && path_of_property(f) != name) continue;
     if (means_outermost && !f.module.empty()) continue;
     if (f.verdict == Verdict::Ok) has_held = true;
     else if (f.reason != Reason::NotExercised) return f.reason;
   }
   return has_held ? Reason::None : Reason::NotExercised;
+}
+
+bool has_saved_property_held(const Expect& saved, const std::vector<Finding>& findings) {
+  return std::ranges::all_of(saved.properties, [&](const auto& named) {
+    return named.second != Verdict::Violated || why_not_held(named.first, findings) == Reason::None;
+  });
 }
 
 static std::string advice_for_open_regression(const Scenario& s, Reason reason) {

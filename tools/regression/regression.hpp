@@ -16,6 +16,9 @@ std::string judge_as_regression(const Expect& saved, RunResult&);
 /// Does the file expect the property of this finding to be violated?
 bool is_named_as_violated(const Expect& saved, const Finding&);
 
+/// Is each such property ok?
+bool has_saved_property_held(const Expect& saved, const std::vector<Finding>&);
+
 /// Like judge_as_regression(), but a run is inconclusive if it cannot show that the bug is gone: the file has never
 /// shown its violation, the run has ended before its schedule, or the property that it violated is not ok now.
 std::string judge_up_to_until(const Scenario&, RunResult&);

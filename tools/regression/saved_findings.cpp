@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "check/assumptions.hpp"
+#include "check/judge.hpp"
 #include "check/module_place.hpp"
 #include "sim/core/words.hpp"
 #include "tools/regression/regression.hpp"
@@ -41,6 +43,11 @@ std::string why_schedule_is_suspect(const Finding& f) {
 
 bool has_excused_violation(const RunResult& result) {
   return std::ranges::contains(result.findings, Reason::Gap, &Finding::reason);
+}
+
+bool lacks_needed_synchrony(const Loaded& loaded, const RunResult& result) {
+  return has(needs_of(loaded.deployment.main()->root()), Needs::Synchrony) &&
+         !has(held(result.facts), Needs::Synchrony);
 }
 
 }  // namespace faultline::tools

@@ -22,4 +22,7 @@ const Finding* find_violation(const Scenario&, const RunResult&);
 /// Did a property fail after an unsupported syscall?
 bool has_excused_violation(const RunResult&);
 
+/// Does the protocol assume a bound on delays that the run has exceeded?
+bool lacks_needed_synchrony(const Loaded&, const RunResult&);
+
 }  // namespace faultline::tools

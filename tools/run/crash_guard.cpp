@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "check/checker_error.hpp"
+#include "faults/target.hpp"
 #include "faults/workers/rehearsal.hpp"
 #include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
@@ -53,8 +54,16 @@ void add_late_crash(const std::pair<ProcessId, std::string>& crash, const Scenar
                              .kind = PropertyKind::Safety,
                              .verdict = Verdict::Violated,
                              .judged = 1,
-                             .text = result.failure});
+                             .text = result.failure,
+                             .cause = name_of(result.failure_code)});
   judge_against(scenario.expect, result);
+}
+
+/// All handlers of machines are Faultline's own code. Throws UnexplainedCrash.
+void refuse_own_failure(const Scenario& scenario, const RunResult& result) {
+  const std::string failure = handler_failure(result);
+  if (!failure.empty() && describe_target(scenario).uses_host_processes)
+    throw UnexplainedCrash("Faultline itself has failed, so there is no verdict: " + failure);
 }
 
 }  // namespace
@@ -101,7 +110,11 @@ std::optional<std::string> rehearsed(const std::function<void()>& work, const st
 }
 
 RunResult run_guarded(const Loaded& loaded, const ScenarioRunOptions& options) {
-  if (!is_rehearsing()) return run_scenario(loaded, options);
+  if (!is_rehearsing()) {
+    RunResult result = run_scenario(loaded, options);
+    refuse_own_failure(loaded.scenario, result);
+    return result;
+  }
   ScenarioRunOptions silent;  // calls the same handlers, and writes no file
   silent.seed = options.seed;
   silent.stop_at = options.stop_at;
@@ -119,6 +132,7 @@ RunResult run_guarded(const Loaded& loaded, const ScenarioRunOptions& options) {
   RunResult result = run_scenario(loaded, without_further_runs);
   if (rehearsal.thrown() && result.ended != EndReason::Failed)
     add_late_crash(*rehearsal.thrown(), loaded.scenario, result);
+  refuse_own_failure(loaded.scenario, result);
   return result;
 }
 

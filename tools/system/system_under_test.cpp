@@ -53,11 +53,6 @@ Scenario SystemUnderTest::with_host_facts(Scenario scenario, const std::vector<s
   return scenario;
 }
 
-Duration SystemUnderTest::regression_length(Duration length) const {
-  constexpr int factor = 10;  // runs of actors are cheap, and a change may delay a violation by many timeouts
-  return std::max<Duration>(factor * length, std::chrono::minutes(1));
-}
-
 const SystemUnderTest& system_of(const Scenario& scenario) {
   return find_system([&](const SystemUnderTest& system) { return system.recognizes(scenario); });
 }

@@ -18,6 +18,7 @@
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "tools/system/call_divergence.hpp"
+#include "tools/system/changed_inputs.hpp"
 #include "tools/system/longest_queue.hpp"
 #include "tools/system/machine_state.hpp"
 
@@ -29,12 +30,10 @@ struct ClientOperation;
 
 namespace tools {
 
-class RegressionTarget;
 class RunTimeline;
 struct Console;
 struct Loaded;
 struct MachineOptions;
-struct RunArguments;
 struct RunResult;
 struct ScenarioRunOptions;
 namespace explain {
@@ -172,10 +171,11 @@ class SystemUnderTest {
 
   /// Returns the scenario with the facts of this host, and of these files on it.
   virtual Scenario with_host_facts(Scenario, const std::vector<std::string>& host_files) const;
-  /// Adds what a regression test compares with, if it needs that. It may take up to half of `shrinking_time`.
-  virtual std::optional<Scenario> with_baseline(const Scenario& /*scenario*/,
-                                                std::chrono::milliseconds /*shrinking_time*/,
-                                                const std::function<bool()>& /*goes_on*/) const {
+  /// The value of HostFacts::configuration. Empty if a run depends only on its scenario.
+  virtual std::string hash_of_settings(const Scenario& /*scenario*/) const { return {}; }
+  /// Compares the inputs of a run with those that were saved.
+  virtual ChangedInputs find_changes(const HostFacts& /*saved*/, const Scenario& /*scenario*/,
+                                     const RunFacts& /*run*/) const {
     return {};
   }
   /// The variables that a run takes from the shell, sorted.
@@ -184,14 +184,6 @@ class SystemUnderTest {
   virtual std::optional<std::string> portability_note() const { return {}; }
   /// A value for --set with which a regression test runs the programs that the shell would run. May be empty.
   virtual std::string regression_setting(const Scenario& /*scenario*/) const { return {}; }
-  /// How far a regression test extends a run of this length.
-  virtual Duration regression_length(Duration length) const;
-  /// Null if longer runs of the same scenario suffice. The target refers to all its arguments.
-  virtual std::shared_ptr<RegressionTarget> make_regression_target(const RunArguments& /*arguments*/,
-                                                                   const Loaded& /*loaded*/, const RunResult& /*saved*/,
-                                                                   const Console& /*console*/) const {
-    return {};
-  }
 };
 
 const SystemUnderTest& system_of(const Scenario&);
