@@ -27,16 +27,19 @@ class PackCommand final : public Command {
         .details =
             "Writes a .tar.gz archive that reproduces the run on a host without its programs, and lists the files in "
             "it. "
-            "Of a file that the run only listed, the archive contains the metadata but not the content. The archive "
-            "is written only if an unpacked copy reproduces the digest.",
+            "Of a file that the run only listed, the archive contains the metadata but not the content. Variables, "
+            "hidden files, and files of your home directory outside the project and its programs are included only if "
+            "you name them. The archive is written only if an unpacked copy reproduces the digest.",
         .examples = "  faultline pack failure.json --out failure.tar.gz\n"};
   }
 
   void declare(Options& options) override {
     options.argument(Argument::file("FILE"), file_, "A saved failure, or another scenario that runs Linux binaries");
-    options.option("--out", Argument::output("OUT"), out_, "Write the archive to this file");
-    options.option("--env", Argument::text("NAME"), variables_,
+    options.option("--out", Argument::output("OUT", Writes::Archive), out_, "Write the archive to this file");
+    options.option("--env", Argument::text("NAME"), requests_.variables,
                    "Include the value of a variable that the scenario reads with {env NAME}; may be repeated");
+    options.option("--file", Argument::text("PATH"), requests_.files,
+                   "Include a private file that the run reads, or all such files in a directory; may be repeated");
     add_json_flag(options, json_);
   }
 
@@ -55,7 +58,7 @@ class PackCommand final : public Command {
     try {
       const Interrupt interrupt;
       std::ostringstream archive;
-      const PackedContents contents = pack_failure(loaded, variables_, Interrupt::asked(), archive);
+      const PackedContents contents = pack_failure(loaded, requests_, Interrupt::asked(), archive);
       if (const auto problem = write_file(out_, archive.view())) throw std::runtime_error(*problem);
       if (json_) print_json(contents, console);
       else print_text(contents, console);
@@ -75,7 +78,9 @@ class PackCommand final : public Command {
                                         {"names", contents.names},
                                         {"path", contents.host.path},
                                         {"included_variables", included_variables(contents)},
-                                        {"withheld_variables", contents.withheld_variables}};
+                                        {"withheld_variables", contents.withheld_variables},
+                                        {"withheld_files", contents.withheld_files},
+                                        {"needs_withheld_files", contents.needs_withheld_files}};
     console.out << report.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) << '\n';
   }
 
@@ -89,6 +94,11 @@ class PackCommand final : public Command {
     if (!contents.withheld_variables.empty())
       console.out << "not included: " << enumerate(contents.withheld_variables)
                   << "; the recipient needs the same values, unless you pass --env NAME\n";
+    for (const std::string& file : contents.withheld_files)
+      console.out << "not included: " << printable(file) << "; to include it, pass --file " << quoted(file) << '\n';
+    if (!contents.withheld_files.empty())
+      console.out << (contents.needs_withheld_files ? "the recipient must put a copy of each at its path below files/\n"
+                                                    : "the failure also happens without these files\n");
     if (!nodes::Machine::has_fixed_cpu()) console.out << note_about_host_cpu << '\n';
     console.out << "packed " << counted(contents.files.size(), "file") << " into " << printable(out_)
                 << ", which reproduces the digest " << contents.host.digest << '\n';
@@ -102,7 +112,7 @@ class PackCommand final : public Command {
   }
 
   std::string file_, out_;
-  std::vector<std::string> variables_;
+  PackRequests requests_;
   bool json_ = false;
 };
 

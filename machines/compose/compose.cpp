@@ -101,6 +101,7 @@ class Translator {
     if (errors.empty()) attempt([&] { check_shared_volumes(project_); });
     if (errors.empty()) attempt([&] { result.scenario = scenario(); });
     result.notes = notes();
+    for (Error& error : errors) error.message = project_.expansions.references.with_names(error.message);
     return result;
   }
 
@@ -135,7 +136,13 @@ class Translator {
       const auto value = of_shell(name);
       return value || !defaults_.contains(name) ? value : defaults_.at(name);
     };
-    defaults_.emplace("COMPOSE_PROJECT_NAME", project_name());
+    const bool has_own_name = defaults_.emplace("COMPOSE_PROJECT_NAME", project_name()).second;
+    project_.expansions.refer = [this, has_own_name](const std::string& name) -> std::optional<std::string> {
+      auto value = project_.lookup(name);
+      if (!value || (has_own_name && name == "COMPOSE_PROJECT_NAME")) return value;
+      project_.expansions.bytes += value->size();
+      return project_.expansions.references.mark({name, *value});
+    };
     project_.name = project_.lookup("COMPOSE_PROJECT_NAME").value_or("");
     interpolate(project_.root, project_.lookup, project_.expansions);
     follow_override_file(file);
@@ -245,6 +252,7 @@ class Translator {
     all.set("must_recover", plain_at(all, "true"));
     all.set("date", string_at(all, "certificates"));
     if (const Tree* settings = project_.root.find(extension_key)) apply_settings(all, *settings);
+    project_.expansions.references.write_placeholders(all, project_.directory);
     return all;
   }
 

@@ -4,7 +4,7 @@
 // service becomes a group of machines: keys.cpp checks its keys, service.cpp combines it with its image, mounts.cpp
 // adds its files, and relations.cpp its names and waits. x-faultline is applied last, so it overrides all of them. The
 // scenario is a Tree too, and each of its values keeps the place of its origin, so that errors of the scenario reader
-// point into the Compose file.
+// point into the Compose file. The values of variables stay out of it (references.hpp).
 #pragma once
 #include <functional>
 #include <string>

@@ -64,6 +64,7 @@ void merge_into_base(Tree& base, const Tree& own, bool joins_lists) {
           return !identity.empty() && identity_in_list(written.key, earlier) == identity;
         });
         merged.children.push_back(entry);
+        check_size(merged);
       }
     } else {
       base.set(written.key, value);

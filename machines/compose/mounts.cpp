@@ -163,7 +163,7 @@ void add_declared_files(const Service& service, const std::string& section, cons
     std::optional<std::string> text;
     if (const Tree* content = declared.find("content")) text = text_of(*content);
     if (const Tree* variable = declared.find("environment")) {
-      text = project.lookup(text_of(*variable));
+      text = project.expansions.refer(text_of(*variable));
       if (!text) reject(*variable, ", but that variable is not set; set it in your shell or in .env");
     }
     if (!text) throw Error{declared.place, name + R"( needs "file" or "environment", because it cannot be external)"};

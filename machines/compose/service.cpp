@@ -53,7 +53,8 @@ Words split_compose_command(const Tree& command) {
   return words;
 }
 
-Words words_of_command(const Tree& command) {
+Words words_of_command(Tree command, Project& project) {
+  command.text = project.expansions.references.with_marked_words(command.text);
   if (!command.is_list()) return split_compose_command(command);
   Words words;
   for (const Tree& word : command.children) words.push_back(text_of(word));
@@ -69,8 +70,9 @@ std::string working_directory_of(const Service& service) {
 }
 
 /// In a scenario, a relative program would be relative to the file instead of the working directory.
-Tree command_at(const Tree& origin, Words words, const Service& service) {
-  if (!has_local_command(service) && !words.empty() && words[0].contains('/') && words[0][0] != '/')
+Tree command_at(const Tree& origin, Words words, const Service& service, const Project& project) {
+  const std::string program = words.empty() ? "" : project.expansions.references.with_values(words[0]);
+  if (!has_local_command(service) && program.contains('/') && program[0] != '/')
     words[0] = (std::filesystem::path(working_directory_of(service)) / words[0]).lexically_normal().string();
   Tree command = list_at(origin);
   for (const std::string& word : words) command.children.push_back(literal_at(origin, word));
@@ -83,18 +85,18 @@ const Tree& origin_in(const Service& service, std::initializer_list<std::string_
   return service.keys;
 }
 
-Tree main_command_of(const Service& service) {
+Tree main_command_of(const Service& service, Project& project) {
   const Tree* const entrypoint = service.keys.find("entrypoint");
   const Tree* const command = service.keys.find("command");
   const Image image = service.image.value_or(Image{});
-  Words words = entrypoint ? words_of_command(*entrypoint) : image.entrypoint;
+  Words words = entrypoint ? words_of_command(*entrypoint, project) : image.entrypoint;
   if (words == Words{""}) words.clear();
-  Words arguments = command ? words_of_command(*command) : Words{};
+  Words arguments = command ? words_of_command(*command, project) : Words{};
   if (!command && !entrypoint) arguments = image.command;
   words.insert(words.end(), arguments.begin(), arguments.end());
   const Tree& origin = origin_in(service, {"entrypoint", "command", "image"});
   if (words.empty()) throw Error{origin.place, "the service " + service.name() + " has no command; add \"command\""};
-  return command_at(origin, words, service);
+  return command_at(origin, words, service, project);
 }
 
 /// The key "environment" as a map. A variable that the shell does not have either is null.
@@ -112,18 +114,48 @@ Tree written_environment(const Service& service, const Project& project) {
     } else if (!entry.is_null()) {
       value = value_of_variable(entry);
     }
-    if (!value) value = project.lookup(name);
+    if (!value) value = project.expansions.refer(name);
     variables.set(name, value ? string_at(entry, *value) : Tree{});
   }
   return variables;
 }
 
-Variables variables_of_env_files(const Tree& files, const Tree& written, Project& project) {
-  const Lookup lookup = [&](const std::string& name) {
-    const auto value = project.lookup(name);
-    return value || !written.find(name) ? value : written.find(name)->text;
-  };
-  Variables variables;
+/// Reads the env files of a service in order, and remembers how a scenario finds each of their variables again.
+struct EnvFileReader {
+  const Tree& written;  ///< the service's "environment", which the files may use
+  Project& project;
+  std::map<std::string, Reference> references{};
+  Variables values{};
+  std::vector<EnvFile> files{};
+  std::set<std::string> assignments{};
+
+  void read(const EnvFile& file) {
+    bool uses_earlier_file = false;
+    const Lookup lookup = [&](const std::string& name) {
+      auto value = outer_value(name);
+      uses_earlier_file = uses_earlier_file || (!value && references.contains(name));
+      return value;
+    };
+    read_env_file(project.path_of(file.path), file.is_raw, lookup, values, project.expansions);
+    files.push_back(file);
+    for (const auto& [name, value] : values)
+      if (!references.contains(name) || references.at(name).value != value)
+        references[name] = {
+            name, value, uses_earlier_file ? files : std::vector{file}, {assignments.begin(), assignments.end()}};
+  }
+
+  std::optional<std::string> outer_value(const std::string& name) {
+    auto text = project.expansions.refer(name);
+    if (!text && written.find(name)) text = written.find(name)->text;
+    if (!text) return {};
+    std::string value = project.expansions.references.with_values(*text);
+    if (value == *text) assignments.insert(name + "=" + value);
+    return value;
+  }
+};
+
+std::map<std::string, Reference> variables_of_env_files(const Tree& files, const Tree& written, Project& project) {
+  EnvFileReader reader{written, project};
   std::set<std::string> read;  // Compose reads a repeated file only at its first place
   for (const Tree& entry : one_or_more(files)) {
     if (entry.is_map()) allow_keys(entry, {"path", "required", "format"});
@@ -134,11 +166,11 @@ Variables variables_of_env_files(const Tree& files, const Tree& written, Project
     if (!read.insert(file).second) continue;
     std::error_code none;
     if (std::filesystem::exists(file, none))
-      read_env_file(file, format != nullptr, lookup, variables, project.expansions);
+      reader.read({std::filesystem::path(path.text).lexically_normal(), format != nullptr});
     else if (!entry.find("required") || flag_of(*entry.find("required")))
       reject(path, ", but there is no file " + file + "; create it, or write {path: ..., required: false}");
   }
-  return variables;
+  return reader.references;
 }
 
 /// As Docker does, looks the user up in the image's /etc/passwd, and falls back to "/".
@@ -165,8 +197,8 @@ Tree environment_of_service(const Service& service, const Tree* user, Project& p
       if (const std::size_t equals = entry.find('='); equals != std::string::npos)
         all.set(entry.substr(0, equals), string_at(origin_in(service, {"image"}), entry.substr(equals + 1)));
   if (const Tree* files = service.keys.find("env_file"))
-    for (const auto& [name, value] : variables_of_env_files(*files, written, project))
-      all.set(name, string_at(*files, value));
+    for (const auto& [name, reference] : variables_of_env_files(*files, written, project))
+      all.set(name, string_at(*files, project.expansions.references.mark(reference)));
   for (const Tree& variable : written.children) {
     if (variable.is_null()) all.erase(variable.key);
     else all.set(variable.key, variable);
@@ -183,14 +215,15 @@ std::optional<Duration> health_duration(const Tree& check, std::string_view key,
   return std::get<Duration>(parsed) == Duration{} ? of_image : std::get<Duration>(parsed);
 }
 
-std::optional<Tree> health_of_service(const Service& service) {
+std::optional<Tree> health_of_service(const Service& service, Project& project) {
   const Tree& origin = origin_in(service, {"healthcheck", "image"});
   const Tree check = service.keys.find("healthcheck") ? origin : Tree{};
   if (check.find("disable") && flag_of(*check.find("disable"))) return std::nullopt;
   const Image image = service.image.value_or(Image{});
   const Tree* const written = check.find("test");
   Words test = image.health_test;
-  if (written) test = written->is_list() ? words_of_command(*written) : Words{"CMD-SHELL", text_of(*written)};
+  if (written) test = written->is_list() ? words_of_command(*written, project) : Words{"CMD-SHELL", text_of(*written)};
+  if (!test.empty()) test[0] = project.expansions.references.with_values(test[0]);
   if (test.empty() || test[0] == "NONE") return std::nullopt;
   const Tree& place = written ? *written : origin;
   if (test.size() == 1 || (test[0] != "CMD" && test[0] != "CMD-SHELL"))
@@ -198,7 +231,7 @@ std::optional<Tree> health_of_service(const Service& service) {
   if (test[0] == "CMD-SHELL") test.insert(test.begin() + 1, {"/bin/sh", "-c"});
   test.erase(test.begin());
   Tree health = map_at(origin);
-  health.set("command", command_at(place, test, service));
+  health.set("command", command_at(place, test, service, project));
   // Docker's usual 30 s between two attempts would outlast a run.
   const auto interval = health_duration(check, "interval", image.health_interval);
   if (interval && *interval < HealthCheck{}.every) health.set("every", string_at(origin, format_duration(*interval)));
@@ -281,7 +314,7 @@ Tree group_of_service(const Service& service, Project& project) {
   Tree group = map_at(service.keys);
   if (service.count > 1) group.set("count", plain_at(service.keys, std::to_string(service.count)));
   if (service.settings.find("workload") && !service.settings.find("command")) return group;  // it runs no program
-  if (!has_local_command(service)) group.set("command", main_command_of(service));
+  if (!has_local_command(service)) group.set("command", main_command_of(service, project));
   if (service.image) {
     group.set("root", literal_at(origin_in(service, {"image"}), service.image->root));
     if (const std::string& signal = service.image->stop_signal;
@@ -295,7 +328,7 @@ Tree group_of_service(const Service& service, Project& project) {
        {std::pair("environment", environment_of_service(service, group.find("user"), project)),
         std::pair("files", files_of_service(service, project)), std::pair("tmpfs", tmpfs_of_service(service, project))})
     if (!value.children.empty()) group.set(key, value);
-  if (const auto health = health_of_service(service); health && !service.settings.find("ready"))
+  if (const auto health = health_of_service(service, project); health && !service.settings.find("ready"))
     group.set("health", *health);
   if (const auto restart = restart_of_service(service, project)) group.set("restart", *restart);
   return group;

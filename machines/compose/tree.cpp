@@ -25,9 +25,15 @@ const Tree* Tree::find(std::string_view name) const {
 Tree& Tree::set(std::string name, Tree value) {
   value.key = std::move(name);
   Tree* const old = member(value.key);
-  if (!old) return children.emplace_back(std::move(value));
-  *old = std::move(value);
-  return *old;
+  if (old) *old = std::move(value);
+  else children.push_back(std::move(value));
+  check_size(*this);
+  return old ? *old : children.back();
+}
+
+void check_size(const Tree& tree) {
+  if (tree.children.size() > most_keys)
+    throw Error{tree.children[most_keys].place, "found more than 5,000 entries in one map or list"};
 }
 
 void Tree::erase(std::string_view name) {

@@ -13,7 +13,7 @@ struct Place {
   std::size_t line = 1, column = 1;
 };
 
-inline constexpr std::size_t most_keys = 5000;  ///< of a map, which is searched linearly
+inline constexpr std::size_t most_keys = 5000;  ///< of a map or a list, which are searched linearly
 
 struct Tree {
   /// A Plain scalar had no quotes, so it may be a number or a boolean.
@@ -51,6 +51,9 @@ struct Error {
 
 /// Throws "found VALUE" and `why`.
 [[noreturn]] void reject(const Tree& value, const std::string& why);
+
+/// Throws if the map or list has more than `most_keys` entries. Call it wherever one grows.
+void check_size(const Tree&);
 
 // These return the value, or throw an Error if it has another type.
 const std::string& text_of(const Tree&);

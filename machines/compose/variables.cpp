@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "sim/scenario/json_text.hpp"
+#include "sim/scenario/secret_filter.hpp"
 #include "tools/load/read_text.hpp"
 
 namespace faultline::tools::compose {
@@ -48,7 +49,8 @@ struct Interpolator {
   }
 
   [[noreturn]] void fail(std::string_view reference, const std::string& why) const {
-    throw Error{place, "found " + json_text::quote(json_text::shorten(reference, 60)) + why, file};
+    const std::string found = file.empty() ? json_text::quote(json_text::shorten(reference, 60)) : "a string";
+    throw Error{place, "found " + found + why, file};  // any part of an env file may be a secret
   }
 
   std::size_t length_of_braces(std::string_view text) const {
@@ -181,14 +183,63 @@ bool is_yaml_date(std::string_view text) {
          date.find_first_not_of("0123456789-") == nowhere;
 }
 
+/// The keys that lead to a value. An item of a list repeats the list's key.
+using KeyPath = std::vector<std::string_view>;
+
+bool is_any_key(std::string_view key, std::initializer_list<std::string_view> keys) {
+  return std::ranges::contains(keys, key);
+}
+
+/// Whether a scenario fills in placeholders there. Other values, such as names, ports and times, are its structure.
+bool takes_any_reference(const KeyPath& path) {
+  if (path.size() < 3 || (path[0] == "x-faultline" && path[1] == "faults")) return false;
+  if (path.size() > 3 && is_any_key(path[path.size() - 2], {"environment", "actions", "roles", "headers"})) return true;
+  if (path.back() == "text") return std::ranges::contains(path, "files");
+  return is_any_key(path.back(), {"command", "commands", "entrypoint", "test", "health", "setup", "finally",
+                                  "arguments", "content", "ready", "forbid", "leader", "follower", "connect"});
+}
+
+/// Request templates are checked without their references, and a trigger matches masked lines.
+bool takes_secret_reference(const KeyPath& path) {
+  const auto settings = std::ranges::find(path, "x-faultline");
+  return std::any_of(settings, path.end(),
+                     [](std::string_view key) { return is_any_key(key, {"resp", "http", "text"}); });
+}
+
+/// In "NAME=value", only the value may be a reference.
+void resolve_name_of_assignment(Tree& item, const References& references) {
+  const std::size_t end = std::min(item.text.find('='), item.text.size());
+  const std::string name = references.with_values(item.text.substr(0, end));
+  if (const std::size_t equals = name.find('=');
+      equals != nowhere && is_secret(name.substr(0, equals), name.substr(equals + 1)))
+    reject(item, ", whose value a scenario must not contain; write NAME=${VALUE}");
+  item.text.replace(0, end, name);
+}
+
+void interpolate_at(KeyPath& path, Tree& tree, const Lookup& lookup, Expansions& expansions) {
+  for (Tree& child : tree.children) {
+    path.emplace_back(tree.is_list() && !path.empty() ? path.back() : std::string_view(child.key));
+    interpolate_at(path, child, lookup, expansions);
+    path.pop_back();
+    if (tree.is_list() && tree.key == "environment") resolve_name_of_assignment(child, expansions.references);
+  }
+  if (tree.text.find('$') == nowhere) return;
+  const Lookup value_or_mark = [&](const std::string& name) {
+    auto value = lookup(name);
+    const bool refers =
+        value && (takes_any_reference(path) || (takes_secret_reference(path) && is_secret(name, *value)));
+    return refers ? expansions.refer(name) : value;
+  };
+  tree.text = Interpolator{value_or_mark, expansions, tree.place}.expand(tree.text);
+  tree.is_interpolated = true;
+  if (json_text::malformed_utf8(tree.text)) throw Error{tree.place, "found a variable whose value is not UTF-8"};
+}
+
 }  // namespace
 
 void interpolate(Tree& tree, const Lookup& lookup, Expansions& expansions) {
-  for (Tree& child : tree.children) interpolate(child, lookup, expansions);
-  if (tree.text.find('$') == nowhere) return;
-  tree.text = Interpolator{lookup, expansions, tree.place}.expand(tree.text);
-  tree.is_interpolated = true;
-  if (json_text::malformed_utf8(tree.text)) throw Error{tree.place, "found a variable whose value is not UTF-8"};
+  KeyPath path;
+  interpolate_at(path, tree, lookup, expansions);
 }
 
 void read_env_file(const std::string& file, bool is_raw, const Lookup& outer, Variables& variables,

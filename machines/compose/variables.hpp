@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "machines/compose/references.hpp"
 #include "machines/compose/tree.hpp"
 
 namespace faultline::tools::compose {
@@ -17,9 +18,11 @@ using Variables = std::map<std::string, std::string>;
 struct Expansions {
   std::set<std::string> unset{};  ///< variables that have neither a value nor a default
   std::size_t bytes = 0;          ///< of the values that replaced references, of env files, and of extended services
+  References references{};
+  Lookup refer{};  ///< returns a mark in place of a value from the shell or .env
 };
 
-/// Replaces $NAME, ${NAME...} and $$ in all values, but not in keys. Throws an Error.
+/// Replaces $NAME, ${NAME...} and $$ in all values, but not in keys. What programs get becomes a mark. Throws an Error.
 void interpolate(Tree&, const Lookup&, Expansions&);
 
 /// Adds the assignments of an env file to `variables`. A reference is resolved by `outer`, or else by `variables`. A

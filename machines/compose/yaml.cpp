@@ -116,6 +116,7 @@ class TreeBuilder final : public YAML::EventHandler {
     for (const Tree& base : last.merged)
       for (const Tree& member : members_of(base))
         if (last.keys.insert(member.key).second) last.tree.children.push_back(member);
+    check_size(last.tree);
     add(std::move(last.tree), last.anchor);
   }
 
@@ -131,7 +132,6 @@ class TreeBuilder final : public YAML::EventHandler {
     if (!map.key) {
       if (!value.is_scalar()) reject(value, " as a key; put quotes around a string that begins with {");
       if (!map.keys.insert(value.text).second) reject(value, " twice as a key of one map; keep one of them");
-      if (map.keys.size() > most_keys) throw Error{value.place, "found more than 5,000 keys in one map"};
       map.key = std::move(value);
       return;
     }

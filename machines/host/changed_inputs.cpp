@@ -101,7 +101,8 @@ ChangedInputs changed_inputs(const HostFacts& saved, const Scenario& scenario, c
   for (const std::string& file : files_of_machine_programs(scenario))
     programs.insert(std::filesystem::canonical(file, error).string());
   changed.files = files_with_new_content(saved.files, read, programs);
-  for (const std::string& name : changes_since(HostFacts{.variables = saved.variables}).changed_variables)
+  for (const std::string& name :
+       changes_since(HostFacts{.variables = saved.variables, .directory = saved.directory}).changed_variables)
     if (saved.variables.at(name) != withheld_variable && !variable_is_only_location(name, saved.files, read))
       changed.variables.push_back(name);
   return changed;

@@ -1,7 +1,6 @@
 #include "machines/host/host_facts.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <set>
@@ -10,9 +9,10 @@
 #include "kernel/machine.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/core/words.hpp"
+#include "sim/fault/fault.hpp"
 #include "sim/scenario/host_view.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/secret_filter.hpp"
+#include "sim/scenario/shell_variables.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -82,43 +82,32 @@ std::vector<std::string> words_missing_in(const std::vector<std::string>& other,
   return words;
 }
 
-std::string hash_of_variable(const std::string& name) {
-  const char* const value = std::getenv(name.c_str());
-  return value ? digest_text(hash_of(name + "=" + value)) : "unset";
+std::string hash_of_variable(const std::string& source, const HostFacts& host) {
+  const auto value = find_variable(source, host.directory, nullptr);
+  return value ? digest_text(hash_of(source + "=" + *value)) : "unset";
 }
 
 }  // namespace
 
 std::vector<std::string> variables_of_shell_in(const Scenario& scenario) {
-  std::set<std::string> names;
-  const std::vector<PlacedMachine> all = placed_machines(scenario);
-  for (const PlacedMachine& machine : all) {
-    if (machine.index != 0) continue;  // the machines of a group have the same texts
-    const MachineGroup& group = *machine.group;
-    std::vector<std::string> texts = group.forbidden;
-    texts.insert(texts.end(), {group.leader, group.follower, group.ready, group.root, group.directory});
-    if (group.health) texts.insert(texts.end(), group.health->command.begin(), group.health->command.end());
-    for (const auto& [name, action] : group.actions)
-      texts.insert(texts.end(), action.command.begin(), action.command.end());
-    for (const std::string& used : group.used_alternatives) {
-      const MachineAlternative& alternative = group.alternatives.at(used);
-      texts.insert(texts.end(), alternative.arguments.begin(), alternative.arguments.end());
-      for (const auto& [name, value] : alternative.environment) texts.emplace_back(value);
-    }
-    for (const auto& [name, role] : group.roles) texts.insert(texts.end(), {role.begins, role.ends});
-    for (const MachineCommand& command : all_commands_of(group))
-      texts.insert(texts.end(), command.begin(), command.end());
-    for (const auto& [name, value] : group.environment) texts.emplace_back(value);
-    for (const auto& [path, file] : group.files) texts.emplace_back(file.from.empty() ? file.text : file.from);
-    for (const std::string_view text : texts) names.merge(variables_in_placeholders(text, machine, all));
-  }
-  for (const auto& [name, value] : scenario.host.environment) names.erase(name);
-  return {names.begin(), names.end()};
+  std::vector<std::string> sources;
+  for (const auto& [source, value] : variables_of_machines(scenario))
+    if (!scenario.host.environment.contains(source)) sources.push_back(source);
+  return sources;
 }
 
 void add_variables_of_shell(Scenario& scenario) {
-  for (const std::string& name : variables_of_shell_in(scenario))
-    scenario.host.variables[name] = hash_of_variable(name);
+  for (const std::string& source : variables_of_shell_in(scenario))
+    scenario.host.variables[source] = hash_of_variable(source, scenario.host);
+}
+
+void mask_quoted_secrets(Scenario& scenario) {
+  const SecretFilter secrets(scenario);
+  if (secrets.empty()) return;
+  scenario.about = secrets.masked(scenario.about);
+  for (Fault& fault : scenario.faults)
+    for (std::optional<FaultTrigger>* trigger : {&fault.when, &fault.until})
+      if (*trigger) (*trigger)->text = secrets.masked((*trigger)->text);
 }
 
 HostFacts host_facts_of(const RunFacts& run) {
@@ -145,7 +134,8 @@ HostChanges changes_since(const HostFacts& saved) {
     else if (*today != hash) changes.changed_files.push_back(path);
   }
   for (const auto& [name, hash] : saved.variables)
-    if (hash == withheld_variable ? !std::getenv(name.c_str()) : hash_of_variable(name) != hash)
+    if (hash == withheld_variable ? !find_variable(name, saved.directory, nullptr)
+                                  : hash_of_variable(name, saved) != hash)
       changes.changed_variables.push_back(name);
   return changes;
 }

@@ -14,10 +14,12 @@ HostFacts host_facts_of(const RunFacts&);
 inline constexpr std::string_view note_about_host_cpu =
     "this host cannot trap cpuid or lacks AVX2, so the run may need the same CPU model";
 
-/// The variables that the machines take from the shell with "{env NAME}". Sorted.
+/// The sources of the machines' variables (shell_variables.hpp), except those that a packed failure contains. Sorted.
 std::vector<std::string> variables_of_shell_in(const Scenario&);
 /// Adds each of them to HostFacts::variables, with a hash or with "unset", because a value may be a secret.
 void add_variables_of_shell(Scenario&);
+/// Masks what a failure of an earlier release quotes from its logs, so that its triggers match the masked lines.
+void mask_quoted_secrets(Scenario&);
 /// Replaces the hash in a packed failure, because a short secret could be guessed from it. It matches any value.
 inline constexpr std::string_view withheld_variable = "set";
 

@@ -1,5 +1,6 @@
 #include "machines/host/missing_inputs.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <set>
 #include <sstream>
@@ -9,7 +10,9 @@
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/project_paths.hpp"
 #include "sim/scenario/read.hpp"
+#include "sim/scenario/secret_filter.hpp"
 #include "sim/scenario/shell_path.hpp"
+#include "sim/scenario/shell_variables.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -76,6 +79,19 @@ class MachineInputs {
     }
     later_commands(group, search);
     lines_of_log(group);
+    if (machine_->index == 0) other_variables(group);
+  }
+
+  /// Names the missing variables that are not the first problem of their place, or are in no place above.
+  void other_variables(const MachineGroup& group) {
+    for (const std::string& text : texts_with_placeholders(group)) {
+      try {
+        fill_placeholders(text, *machine_, all_);
+      } catch (const std::runtime_error& e) {
+        if (missing.size() < most_problems && !std::ranges::contains(missing, e.what(), &Missing::message))
+          missing.push_back({group.name, {""}, e.what()});
+      }
+    }
   }
 
   void later_commands(const MachineGroup& group, const std::optional<std::string>& search) {
@@ -199,6 +215,7 @@ std::vector<Problem> find_missing_machine_inputs(const Loaded& loaded) {
   if (inputs.missing.empty()) return {};
   const auto document = std::get<json_text::Document>(json_text::parse(loaded.text));
   std::vector<Problem> problems;
+  const SecretFilter secrets(loaded.scenario);
   for (const MachineInputs::Missing& missing : inputs.missing) {
     const std::string group = document.root().find("machines") ? "/machines/" + missing.group : "/protocol";
     std::string pointer;
@@ -206,7 +223,7 @@ std::vector<Problem> find_missing_machine_inputs(const Loaded& loaded) {
       pointer = group + inside;
       if (json_text::resolve(document, pointer).exact) break;
     }
-    problems.push_back(locate(loaded.text, loaded.file, pointer, missing.message));
+    problems.push_back(locate(loaded.text, loaded.file, pointer, secrets.masked(missing.message)));
   }
   return problems;
 }

@@ -10,11 +10,14 @@
 #include "machines/host/changed_inputs.hpp"
 #include "machines/host/host_facts.hpp"
 #include "machines/host/machine_programs.hpp"
+#include "machines/pack/private_files.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines.hpp"
+#include "sim/scenario/project_paths.hpp"
 #include "sim/scenario/python_bytecode.hpp"
 #include "sim/scenario/shell_path.hpp"
+#include "sim/scenario/shell_variables.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/load/output_guard.hpp"
 #include "tools/nodes/programs.hpp"
@@ -66,35 +69,42 @@ std::string used_search_path(const HostFacts& host, const RunWithLookups& run) {
   return directories.empty() ? std::string(standard_search_path) : join_search_path(directories);
 }
 
-/// The fuzzer copies log lines and paths into triggers, and a program may have logged a secret.
-void reject_value_in_faults(const Scenario& scenario, const std::string& name, const std::string& value) {
-  constexpr std::size_t shortest_secret = 8;  // shorter values, such as "1" or "leader", occur by chance
-  const std::string escaped = json_text::quote(value);
-  const auto quotes_value = [&](const Fault& fault) {
-    return to_json(fault).find(escaped.substr(1, escaped.size() - 2)) != std::string::npos;
-  };
-  if (value.size() >= shortest_secret && std::ranges::any_of(scenario.faults, quotes_value))
-    throw std::runtime_error("a fault contains the value of " + name + "; shorten its \"text\", or pass --env " + name);
+using VariableValues = std::map<std::string, std::string>;
+
+/// Returns the values that are withheld.
+VariableValues add_packed_variables(Scenario& scenario, const std::vector<std::string>& included) {
+  const auto used = variables_of_machines(scenario);
+  for (const std::string& name : included) {
+    const auto has_name = [&](const auto& variable) { return name_of_variable(variable.first) == name; };
+    const auto found = std::ranges::find_if(used, has_name);
+    if (found == used.end()) throw std::runtime_error("--env " + name + ": the scenario does not use this variable");
+    if (!found->second) throw std::runtime_error("--env " + name + ": the variable is not set");
+  }
+  VariableValues withheld;
+  scenario.host.variables.clear();
+  for (const auto& [source, value] : used) {
+    if (value && std::ranges::contains(included, name_of_variable(source))) {
+      scenario.host.environment[source] = *value;
+      continue;
+    }
+    scenario.host.variables[source] = value ? withheld_variable : "unset";
+    if (value) withheld[source] = *value;
+  }
+  return withheld;
 }
 
-void add_packed_variables(Scenario& scenario, const std::vector<std::string>& included, PackedContents& contents) {
-  const std::vector<std::string> used = variables_of_shell_in(scenario);
-  for (const std::string& name : included) {
-    const char* const value = std::getenv(name.c_str());
-    if (!std::ranges::contains(used, name))
-      throw std::runtime_error("--env " + name + ": the scenario does not use this variable");
-    if (!value) throw std::runtime_error("--env " + name + ": the variable is not set");
-    scenario.host.environment[name] = value;
+/// The private files that none of the `included` paths contains.
+std::vector<std::string> find_withheld_files(const Scenario& scenario, const RunFacts& run,
+                                             const std::vector<std::string>& included) {
+  std::vector<std::string> withheld = find_private_files(scenario, run);
+  for (const std::string& written : included) {
+    const std::string path = HostView().resolve(std::filesystem::absolute(written));
+    const auto is_named = [&](const std::string& file) { return !path.empty() && is_at_or_below(file, path); };
+    if (std::ranges::none_of(run.host_files, is_named))
+      throw std::runtime_error("--file " + written + ": the run reads no such file");
+    std::erase_if(withheld, is_named);
   }
-  scenario.host.variables.clear();
-  add_variables_of_shell(scenario);
-  for (auto& [name, hash] : scenario.host.variables) {
-    const char* const value = std::getenv(name.c_str());
-    if (!value) continue;
-    reject_value_in_faults(scenario, name, value);
-    hash = withheld_variable;
-    contents.withheld_variables.push_back(name);
-  }
+  return withheld;
 }
 
 std::string content_of_member(const TarMember& member) {
@@ -170,31 +180,66 @@ void point_at_snapshot(Scenario& scenario, const RunResult& result, const Packed
   host.directory = project_directory_of(scenario);
   host.snapshot = std::filesystem::path("/").lexically_relative(host.directory);
   prefix_project_paths(scenario, packed_snapshot_name);
-  if (!contents.withheld_variables.empty()) scenario.about = {};  // it quotes logs
 }
 
-void verify_packed_run(const std::string& archive, const std::string& directory, const RunResult& original,
-                       const std::atomic<bool>& stop) {
-  extract_tar_archive(archive, directory, stop);
-  const auto loaded = load(std::filesystem::path(directory) / packed_scenario_name);
-  if (const auto* problems = std::get_if<std::vector<Problem>>(&loaded))
-    throw std::runtime_error("the packed scenario is invalid: " + problems->front().message);
-  const RunResult copy = run_with_lookups(std::get<Loaded>(loaded), stop).result;
-  if (copy.digest != original.digest || copy.verdict != original.verdict)
-    throw std::runtime_error("the packed run has digest " + digest_text(copy.digest) + ", expected " +
-                             digest_text(original.digest) +
-                             "; check with `run --verify` that the run is deterministic");
+/// An archive in a temporary directory.
+struct DraftArchive {
+  std::map<std::string, TarMember> members;
+  PackingDirectory directory{};
+  std::string path = directory.path + "/archive";
+
+  void write(const Scenario& scenario) {
+    members[std::string(packed_scenario_name)] = {.entry = {.mode = S_IFREG | 0644}, .text = to_json(scenario)};
+    std::filesystem::remove(path);
+    write_tar_archive(path, members);
+  }
+
+  /// Runs an unpacked copy, as a recipient with the withheld variables does.
+  RunResult run(const VariableValues& withheld, const std::atomic<bool>& stop) const {
+    const PackingDirectory parent;
+    const std::filesystem::path copy = parent.path + "/copy";
+    extract_tar_archive(path, copy, stop);
+    auto loaded = load(copy / packed_scenario_name);
+    if (const auto* problems = std::get_if<std::vector<Problem>>(&loaded))
+      throw std::runtime_error("the packed scenario is invalid: " + problems->front().message);
+    std::get<Loaded>(loaded).scenario.host.environment.insert(withheld.begin(), withheld.end());
+    return run_with_lookups(std::get<Loaded>(loaded), stop).result;
+  }
+};
+
+/// If the failure also happens where the withheld files do not exist, the archive contains that run. Otherwise it
+/// keeps their metadata, so that a run which reads one has no verdict and names it.
+void withhold_files(DraftArchive& archive, Scenario& scenario, PackedContents& contents, const VariableValues& withheld,
+                    const std::atomic<bool>& stop) {
+  std::map<std::string, TarMember> removed;
+  for (const std::string& file : contents.withheld_files) {
+    removed.insert(archive.members.extract(packed_snapshot_name + file));
+    scenario.host.files.erase(file);
+    contents.files.erase(file);
+  }
+  if (is_saved_failure(scenario)) {
+    archive.write(scenario);
+    if (const RunResult without = archive.run(withheld, stop); without.expected) {
+      scenario.host.digest = digest_text(without.digest);
+      return;
+    }
+  }
+  contents.needs_withheld_files = true;
+  for (const auto& [name, member] : removed)
+    archive.members[name] = {.entry = member.entry, .text = omitted_file_text(member.entry.size)};
+  contents.names.insert(contents.names.end(), contents.withheld_files.begin(), contents.withheld_files.end());
 }
 
 }  // namespace
 
-PackedContents pack_failure(Loaded loaded, const std::vector<std::string>& variables, const std::atomic<bool>& stop,
+PackedContents pack_failure(Loaded loaded, const PackRequests& requests, const std::atomic<bool>& stop,
                             std::ostream& out) {
   Scenario& scenario = loaded.scenario;
   for (const MachineGroup& group : scenario.machines)
     if (!S_ISDIR(HostView().mode(group.here))) throw std::runtime_error("there is no directory " + group.here);
   PackedContents contents;
-  add_packed_variables(scenario, variables, contents);
+  const VariableValues withheld = add_packed_variables(scenario, requests.variables);
+  for (const auto& [source, value] : withheld) contents.withheld_variables.push_back(source);
   const RunWithLookups original = run_with_lookups(loaded, stop);
   if (is_saved_failure(scenario) && !original.result.expected)
     throw std::runtime_error("the saved failure does not reproduce on this host; `run` shows what has changed");
@@ -202,16 +247,21 @@ PackedContents pack_failure(Loaded loaded, const std::vector<std::string>& varia
   scenario.host.files.clear();  // a missing one would bring back the shell's PATH
 
   const RunWithLookups run = run_with_lookups(loaded, stop);
-  std::map<std::string, TarMember> members = snapshot_members(run, contents);
+  contents.withheld_files = find_withheld_files(scenario, run.result.facts, requests.files);
+  DraftArchive archive{snapshot_members(run, contents)};
   point_at_snapshot(scenario, run.result, contents);
-  members[std::string(packed_scenario_name)] = {.entry = {.mode = S_IFREG | 0644}, .text = to_json(scenario)};
+  archive.write(scenario);
+  const RunResult copy = archive.run(withheld, stop);
+  if (copy.digest != original.result.digest || copy.verdict != original.result.verdict)
+    throw std::runtime_error("the packed run has digest " + digest_text(copy.digest) + ", expected " +
+                             digest_text(original.result.digest) +
+                             "; check with `run --verify` that the run is deterministic");
+  if (!contents.withheld_files.empty()) {
+    withhold_files(archive, scenario, contents, withheld, stop);
+    archive.write(scenario);
+  }
   contents.host = scenario.host;
-
-  const PackingDirectory directory;
-  const std::string archive = directory.path + "/archive";
-  write_tar_archive(archive, members);
-  verify_packed_run(archive, directory.path + "/copy", original.result, stop);
-  out << std::ifstream(archive).rdbuf();
+  out << std::ifstream(archive.path).rdbuf();
   return contents;
 }
 

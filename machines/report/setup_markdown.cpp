@@ -13,6 +13,7 @@
 #include "machines/runtime/machine_setup.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/secret_filter.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/explain/failing_line.hpp"
 #include "tools/explain/maintainer_report.hpp"
@@ -92,6 +93,7 @@ std::string section_on_versions(const Run& run) {
 
 std::string section_on_settings(const Run& run) {
   std::string text = "## Settings\n\n";
+  const SecretFilter secrets(run.scenario);
   auto groups = nlohmann::ordered_json::parse(to_json(run.scenario)).at("machines");
   for (const PlacedMachine& machine : placed_machines(run.scenario)) {
     std::vector<std::string> lines;
@@ -105,13 +107,15 @@ std::string section_on_settings(const Run& run) {
       const nodes::Command command = command_of_machine(run.scenario, machine.process, written);
       std::string line;
       for (const std::string& variable : command.environment)
-        if (machine.group->environment.contains(variable.substr(0, variable.find('=')))) line += quoted(variable) + " ";
-      for (const std::string& word : command.arguments) line += quoted(word) + " ";
+        if (machine.group->environment.contains(variable.substr(0, variable.find('='))))
+          line += quoted(secrets.masked(variable)) + " ";
+      for (const std::string& word : command.arguments) line += quoted(secrets.masked(word)) + " ";
       lines.push_back(line.substr(0, line.size() - 1));
     }
     for (const nodes::MachineSetup::File& file : setup_of_machine(run.scenario, machine.process).files)
       if (machine.group->files.contains(file.path))
-        lines.push_back(fmt::format("# {}{}", file.path, file.from.empty() ? ":\n" + file.text : " is " + file.from));
+        lines.push_back(fmt::format("# {}{}", file.path,
+                                    file.from.empty() ? ":\n" + secrets.masked(file.text) : " is " + file.from));
     text += fmt::format("Host `{}`:\n\n{}", machine.name, code_block(lines));
   }
   return boost::replace_all_copy(text, here_on_machines, ".");

@@ -25,8 +25,11 @@ void count_errors_in_bytes(std::string_view bytes, CallErrors& errors) {
 void count_error(const std::string& pattern, const Message& response, CallErrors& errors) {
   const std::string outcome = response.summary.substr(0, response.summary.find(' '));
   if (response.is_opaque) errors.has_opaque = true;
-  else if (response.is_error)
-    ++(outcome.starts_with('5') ? errors.of_server : errors.others)[pattern + " got " + outcome];
+  if (response.is_opaque || !response.is_error) return;
+  const std::string error = pattern + " got " + outcome;
+  if (!outcome.starts_with('5')) ++errors.others[error];
+  else if (outcome == "500") ++errors.of_server[error];
+  else errors.add_unavailable(error);
 }
 
 }  // namespace
@@ -52,17 +55,18 @@ std::vector<nodes::MachineOutput::Event> CallTap::see(const nodes::StreamData& d
   if (data.kind == nodes::StreamData::Kind::Closed) {
     const auto closed = streams_.extract(data.connection);
     if (!group_.suite) return {};
-    if (!closed) ++errors_.of_server["a connection failed"];
+    if (!closed) errors_.add_unavailable("a connection failed");
     else
-      for (const auto& [_, call] : closed.mapped().open) ++errors_.of_server[call.pattern + " got no response"];
+      for (const auto& [_, call] : closed.mapped().open) errors_.add_unavailable(call.pattern + " got no response");
     return {};
   }
   Stream& stream = streams_[data.connection];
   if (!stream.decoder) stream.decoder = make_decoder(follows_any_protocol(process_at_address(data.peer)));
   if (group_.suite && data.kind == nodes::StreamData::Kind::Received) count_errors_in_bytes(data.bytes, errors_);
   Messages messages;
-  if (data.kind == nodes::StreamData::Kind::Sent) stream.decoder->sent(data.bytes, messages);
-  else stream.decoder->received(data.bytes, messages);
+  const std::string bytes = run_.secrets().starred(data.bytes);
+  if (data.kind == nodes::StreamData::Kind::Sent) stream.decoder->sent(bytes, messages);
+  else stream.decoder->received(bytes, messages);
   std::vector<nodes::MachineOutput::Event> events;
   for (const Message& message : messages)
     if (auto event = report(message, stream, process_at_address(data.peer))) events.push_back(*std::move(event));

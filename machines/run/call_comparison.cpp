@@ -30,6 +30,7 @@ CallDivergence CallComparison::after_same_calls(const std::string& machine, cons
                        .number = calls.same + 1,
                        .at = one.now(),
                        .before = {calls.last_same.begin(), calls.last_same.end()}};
+  for (std::string& call : found.before) call = one.equipment().secrets().masked(call);
   for (const std::string& file : one.facts().host_files) {
     std::error_code error;
     if (std::filesystem::last_write_time(file, error) >= began_ || error) found.changed_files.push_back(file);
@@ -46,8 +47,8 @@ std::optional<CallDivergence> CallComparison::compare(const Simulator& one) {
       if (!what.empty()) {
         CallDivergence found = after_same_calls(machine, one);
         found.at = (has_a ? calls.a : calls.b)[i].at;
-        found.a = has_a ? calls.a[i].text : "no call";
-        found.b = has_b ? calls.b[i].text : "no call";
+        found.a = has_a ? one.equipment().secrets().masked(calls.a[i].text) : "no call";
+        found.b = has_b ? one.equipment().secrets().masked(calls.b[i].text) : "no call";
         found.what = what;
         return found;
       }

@@ -90,7 +90,7 @@ void MachineOutputs::print_calls() {
     std::string lines;
     for (const nodes::CallRecord& call : calls)
       if (!is_stop_at_instruction(call)) lines += stamp_of_line(call.at) + name + ": " + call.text + "\n";
-    console_.err << lines << std::flush;
+    console_.err << run_->equipment().secrets().masked(lines) << std::flush;
     calls.clear();
   }
 }

@@ -14,7 +14,8 @@ namespace faultline::tools {
 namespace {
 
 /// Prints the output of one line. Returns false if the shell has exited.
-bool run_shell_line(Computer& computer, int shell, const std::string& line, const Console& console) {
+bool run_shell_line(Computer& computer, int shell, const std::string& line, const SecretFilter& secrets,
+                    const Console& console) {
   constexpr std::chrono::seconds longest{60};
   const std::string end = "faultline: exit status ";
   nodes::Machine& machine = computer.machine();
@@ -23,8 +24,8 @@ bool run_shell_line(Computer& computer, int shell, const std::string& line, cons
     const nodes::MachineOutput output = computer.go_on_alone(now);
     for (const nodes::MachineOutput::Text& text : output.texts) {
       if (text.command != shell) continue;
-      if (!text.is_error) console.out << text.text << std::flush;
-      else if (text.text != end + "0") console.err << text.text << '\n' << std::flush;
+      if (!text.is_error) console.out << secrets.masked(text.text) << std::flush;
+      else if (text.text != end + "0") console.err << secrets.masked(text.text) << '\n' << std::flush;
       if (text.is_error && text.text.contains(end)) return true;
     }
     if (const auto exit = std::ranges::find(output.ends, shell, &nodes::MachineOutput::End::command);
@@ -48,13 +49,14 @@ void run_shell(Computer& computer, const Scenario& scenario, ProcessId p, const 
   sh.arguments = {"sh"};
   sh.has_input = true;
   const int shell = computer.machine().start(sh);
+  const SecretFilter secrets(scenario);
   if (!command.empty()) {
-    run_shell_line(computer, shell, command, console);
+    run_shell_line(computer, shell, command, secrets, console);
     return;
   }
   for (std::string line;;) {
     if (isatty(STDIN_FILENO) != 0) console.err << computer.name() << "$ " << std::flush;
-    if (!std::getline(std::cin, line) || !run_shell_line(computer, shell, line, console)) return;
+    if (!std::getline(std::cin, line) || !run_shell_line(computer, shell, line, secrets, console)) return;
   }
 }
 

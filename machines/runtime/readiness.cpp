@@ -47,7 +47,7 @@ bool may_start(Context& ctx, std::optional<ProcessId>& awaited) {
   const EquipmentOfRun& run = *ctx.step().equipment;
   const ProcessId first = first_awaited_machine(run, ctx.self());
   if (std::exchange(awaited, first) != first)
-    ctx.report(MachineReport::Waits{words_for_awaited(run.scenario(), first)});
+    ctx.report(MachineReport::Waits{run.secrets().masked(words_for_awaited(run.scenario(), first))});
   return first == nobody;
 }
 

@@ -36,11 +36,13 @@ void AdapterProcess::send(nodes::Machine& machine, const WireOperation& operatio
 
 std::optional<WireAnswer> AdapterProcess::see(Context& ctx, const WorkloadPlan& plan, const WireOperation& operation,
                                               const nodes::MachineOutput& output) {
+  const SecretFilter& secrets = ctx.step().equipment->secrets();
   for (const nodes::MachineOutput::Text& part : output.texts) {
     if (part.command != command || part.is_cut || part.text.empty()) continue;
     if (part.is_error || part.is_of_sdk) {
-      ctx.note("[adapter: " + part.text + "]");  // with brackets, no reader of the trace takes it for a history event
-      last_words.see(part.text);
+      const std::string line = secrets.masked(part.text);
+      ctx.note("[adapter: " + line + "]");  // with brackets, no reader of the trace takes it for a history event
+      last_words.see(line);
     } else {
       unread += part.text;
     }
@@ -52,7 +54,7 @@ std::optional<WireAnswer> AdapterProcess::see(Context& ctx, const WorkloadPlan& 
     fail(ctx, plan, fmt::format("printed a line of more than {} MiB", most_bytes_of_answer >> 20));
   std::optional<WireAnswer> answer;
   for (std::size_t end = unread.find('\n'); end != unread.npos; end = unread.find('\n')) {
-    answer = see_line(ctx, plan, operation, unread.substr(0, end));
+    answer = see_line(ctx, plan, operation, secrets.masked(unread.substr(0, end)));
     unread.erase(0, end + 1);
   }
   return answer;

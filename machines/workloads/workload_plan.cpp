@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "check/history/read/workload_notes.hpp"
+#include "machines/runtime/cannot_start.hpp"
 #include "machines/workloads/wire_values.hpp"
 #include "sim/core/json.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/reseed.hpp"
+#include "sim/scenario/shell_variables.hpp"
 #include "sim/scenario/template_reader.hpp"
 
 namespace faultline::workloads {
@@ -51,6 +53,24 @@ std::vector<WireOperation> reads_of_everything(const MachineWorkload& workload) 
   return reads;
 }
 
+/// Fills in the references of the request templates, which are JSON, and in which two braces stand for one.
+MachineWorkload with_variables(MachineWorkload workload, const PlacedMachine& self,
+                               std::span<const PlacedMachine> all) {
+  std::string& json = workload.http.empty() ? workload.resp : workload.http;
+  std::string filled;
+  std::string_view rest = json;
+  while (!first_reference_in(rest).empty()) {
+    const std::string_view reference = first_reference_in(rest);
+    const std::string value =
+        json_text::quote(starting_machine([&] { return fill_placeholders(reference, self, all); }));
+    filled.append(rest.begin(), reference.begin());
+    for (const char c : value.substr(1, value.size() - 2)) filled.append(c == '{' ? 2 : 1, c);
+    rest = {reference.end(), rest.end()};
+  }
+  json = filled.append(rest);
+  return workload;
+}
+
 }  // namespace
 
 WorkloadPlan::WorkloadPlan(const Scenario& scenario, ProcessId p) : WorkloadPlan(scenario, p, Time{}) {}
@@ -59,7 +79,9 @@ WorkloadPlan::WorkloadPlan(const Scenario& scenario, ProcessId p, Time now)
     : machines(placed_machines(scenario)),
       self(machines.at(index(p))),
       workload(self.group->workload.value()),
-      wire(uses_adapter(workload) && !workload.is_adapter_remote ? nullptr : make_wire_format(workload)),
+      wire(uses_adapter(workload) && !workload.is_adapter_remote
+               ? nullptr
+               : make_wire_format(with_variables(workload, self, machines))),
       key(Key(seed_at(scenario, now), stream("workload of machines"))
               .of(self.group - scenario.machines.data(), self.index)),
       servers(servers_of_workload(workload, machines)),

@@ -10,6 +10,11 @@ Time EquipmentOfRun::now() const { return scheduler_.now(); }
 
 std::uint64_t EquipmentOfRun::current_record() const { return std::max<std::uint64_t>(scheduler_.records(), 1) - 1; }
 
+std::string_view EquipmentOfRun::starred_copy(std::string_view bytes) {
+  starred_ = secrets_.starred(bytes);
+  return starred_;
+}
+
 void EquipmentOfRun::add_excuse(RunExcuse::Cause cause, std::string text) {
   excuses_.push_back({cause, now(), current_record(), std::move(text)});
 }

@@ -14,6 +14,7 @@
 #include "sim/engine/facts.hpp"
 #include "sim/fault/fault_site.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/scenario/secret_filter.hpp"
 
 namespace faultline {
 
@@ -74,8 +75,15 @@ struct FaultsSoFar {
 /// The equipment of all processes of a run. A handler finds it in Step::equipment.
 class EquipmentOfRun {
  public:
-  EquipmentOfRun(const Scenario& scenario, const Scheduler& scheduler) : scenario_(scenario), scheduler_(scheduler) {}
+  EquipmentOfRun(const Scenario& scenario, const Scheduler& scheduler)
+      : scenario_(scenario),
+        scheduler_(scheduler),
+        secrets_(scenario) {}
   const Scenario& scenario() const { return scenario_; }
+  /// All that a program writes must pass this filter before it is recorded or shown.
+  const SecretFilter& secrets() const { return secrets_; }
+  /// The bytes of a message as its record has them. They are valid until the next call.
+  std::string_view recorded_bytes(std::string_view bytes) { return secrets_.empty() ? bytes : starred_copy(bytes); }
   Time now() const;                      ///< the time of the run
   std::uint64_t current_record() const;  ///< the position in the trace of the current event
   /// Notes that the current event of the run is an excuse.
@@ -136,10 +144,14 @@ class EquipmentOfRun {
   void complete_early_finish();
 
  private:
+  std::string_view starred_copy(std::string_view bytes);
+
   Engine* engine_ = nullptr;
   std::optional<EarlyFinish> early_finish_;
   const Scenario& scenario_;
   const Scheduler& scheduler_;
+  SecretFilter secrets_;
+  std::string starred_;
   std::vector<RunExcuse> excuses_;
   std::map<ProcessId, std::unique_ptr<Equipment>> all_;
   std::map<ProcessId, ProcessCondition> conditions_;  // of processes whose equipment may still come

@@ -156,13 +156,13 @@ void ProcessRunner::drop_on_arrival(const Event& e, DropReason reason) {
 }
 
 /// The record for the delivery of a message that the network or a liar has changed.
-[[gnu::noinline]] static Record changed_delivery(const Engine& engine, const Event& e) {
+[[gnu::noinline]] static Record changed_delivery(const Engine& engine, EquipmentOfRun& equipment, const Event& e) {
   Record delivery{.at = engine.scheduler.now(),
                   .cause = {e.from, e.number},
                   .kind = Kind::Deliver,
                   .process = e.to,
                   .peer = e.from,
-                  .body = e.bytes};
+                  .body = equipment.recorded_bytes(e.bytes)};
   if (Wire lie; engine.deployment.is_liar(e.from) && lie.read(e.bytes)) {
     delivery.number = 1;
     delivery.path = lie.path;
@@ -188,7 +188,7 @@ void ProcessRunner::execute(SimulatedProcess& p, Event& e, Time waiting_since) {
   // The usual record is made in the call, because the processor stalls if it copies a record that was just written.
   const RecordId cause =
       e.corrupted
-          ? engine_.scheduler.record(changed_delivery(engine_, e))
+          ? engine_.scheduler.record(changed_delivery(engine_, equipment_, e))
           : engine_.scheduler.record(
                 {.at = now, .cause = {e.from, e.number}, .kind = Kind::Deliver, .process = p.id, .peer = e.from});
   const ProcessId from = has_twins_ ? engine_.deployment.identity(e.from) : e.from;

@@ -168,7 +168,7 @@ void ProcessRunner::send_to(ProcessId to, SimulatedProcess& p, const Step& step,
                                                   .number = p.sends++,
                                                   .path = wire.path,
                                                   .type = wire.type,
-                                                  .body = wire.body});
+                                                  .body = equipment_.recorded_bytes(wire.body)});
   if (index(to) >= engine_.ids.size()) {
     ++engine_.facts.known.unreadable;
     engine_.scheduler.record({.at = now,

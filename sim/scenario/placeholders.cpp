@@ -1,6 +1,6 @@
 // placeholders.cpp: fills in "{name}" and the like, and finds those that are misspelt.
 #include <algorithm>
-#include <cstdlib>
+#include <charconv>
 #include <set>
 #include <stdexcept>
 
@@ -9,6 +9,7 @@
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/shell_variables.hpp"
 
 namespace faultline {
 namespace {
@@ -94,10 +95,11 @@ class PlaceholderFiller {
       if (out.size() > json_text::max_bytes) refuse(whole, ", which expands to more than 16 MiB");
       i = end;
     }
+    if (depth == 0 && !missing_.empty()) refuse_missing_variables();
     return out;
   }
 
-  /// The names in the placeholders {env NAME} that fill() has met.
+  /// The sources in the placeholders {env NAME} that fill() has met.
   const std::set<std::string>& variables() const { return variables_; }
 
  private:
@@ -124,7 +126,7 @@ class PlaceholderFiller {
     if (head.starts_with("each ") && text) return each(whole, head.substr(5), *text, depth);
     if (head.starts_with("env ")) {
       const auto otherwise = text ? std::optional(fill(*text, machine, depth)) : std::nullopt;
-      return variable(whole, std::string(head.substr(4)), otherwise, machine.host);
+      return variable(whole, head.substr(4), otherwise, machine);
     }
     refuse(whole, ", which is not a placeholder; did you mean {" + std::string(form) +
                       "}? Double the braces to keep the text as it is");
@@ -155,17 +157,28 @@ class PlaceholderFiller {
     refuse(whole, ", but there is no such group of machines" + choices(group, names));
   }
 
-  std::string variable(std::string_view whole, const std::string& name, const std::optional<std::string>& otherwise,
-                       const HostFacts* host) {
+  std::string variable(std::string_view whole, std::string_view reference, const std::optional<std::string>& otherwise,
+                       const PlacedMachine& machine) {
+    const std::string source(reference.substr(0, reference.find(env_word_keyword)));
     const auto fits = [](char c) { return is_letter_of_placeholder(c) || (c >= '0' && c <= '9') || c == '_'; };
-    if (!std::ranges::all_of(name, fits)) refuse(whole, ", but a variable name may contain only letters, digits and _");
-    variables_.insert(name);
+    if (!source.contains(env_files_keyword) && !std::ranges::all_of(source, fits))
+      refuse(whole, ", but a variable name may contain only letters, digits and _");
+    variables_.insert(source);
     if (only_checks_) return otherwise.value_or("");
-    if (host && host->environment.contains(name)) return host->environment.at(name);
-    if (const char* const set = std::getenv(name.c_str())) return set;
-    if (!otherwise)
-      refuse(whole, ", but the variable " + name + " is not set; set it, or write {env " + name + ": a default}");
-    return *otherwise;
+    const auto value = find_variable(source, machine.group->here, machine.host);
+    if (!value && !otherwise && !std::ranges::contains(missing_, source)) missing_.push_back(source);
+    if (!value || source == reference) return value.value_or(otherwise.value_or(""));
+    const std::vector<std::string_view> words = words_of_value(*value);
+    std::size_t number = 0;
+    std::from_chars(reference.begin() + source.size() + env_word_keyword.size(), reference.end(), number);
+    if (number == 0 || number > words.size()) refuse(whole, ", but the variable has no such word");
+    return std::string(words[number - 1]);
+  }
+
+  [[noreturn]] void refuse_missing_variables() const {
+    const bool is_one = missing_.size() == 1;
+    throw std::runtime_error((is_one ? "the variable " : "the variables ") + enumerate(missing_) +
+                             (is_one ? " is not set; set it" : " are not set; set them") + " in your shell or in .env");
   }
 
   static std::string choices(std::string_view name, std::vector<std::string> names) {
@@ -181,6 +194,7 @@ class PlaceholderFiller {
   std::span<const PlacedMachine> all_;
   bool only_checks_, is_for_machine_;
   std::set<std::string> variables_;
+  std::vector<std::string> missing_;
 };
 
 }  // namespace

@@ -77,7 +77,7 @@ TEST_CASE("a saved failure notices other variables of the shell, and does not ha
   const Ran same = call("run " + file);
   unsetenv("FAULTLINE_TEST_MODE");
   CHECK(found.code == 1);
-  CHECK_THAT(found.out, Contains("needs FAULTLINE_TEST_MODE as in this shell"));
+  CHECK_THAT(found.out, Contains("needs the same values of FAULTLINE_TEST_MODE"));
   CHECK(found.out.find("saved as " + file) < found.out.find("RUNS in 1 run"));
   const auto host = nlohmann::json::parse(read(file)).at("host");
   CHECK(host.at("variables").contains("FAULTLINE_TEST_MODE"));
