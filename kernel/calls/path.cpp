@@ -1,4 +1,5 @@
 // Calls that open files, and that make, move and remove names.
+#include <fnmatch.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -13,13 +14,26 @@
 namespace faultline::nodes::os {
 namespace {
 
+/// Applies MachineSetup::substitutes to a file that is opened for reading. A file that is passed over stays an input.
+PathEnd substitute_for(const Call& call, const std::string& path, PathEnd end) {
+  const std::string name = path.substr(path.rfind('/') + 1);
+  for (const auto& [pattern, substitute] : call.kernel.setup.substitutes) {
+    if (fnmatch(pattern.c_str(), name.c_str(), 0) != 0) continue;
+    if (end.inode && end.inode->bytes) files_of(call).prepare_for_reading(*end.inode);
+    return search_at(call, AT_FDCWD, substitute, LastLink::Follow);
+  }
+  return end;
+}
+
 long open_path(Call& call, int folder, Address path, int flags, mode_t mode) {
   const Descriptors& descriptors = call.process.descriptors;
   if (std::ssize(descriptors.entries) >= descriptors.limit &&
       std::distance(descriptors.entries.begin(), descriptors.entries.lower_bound(descriptors.limit)) ==
           descriptors.limit)
     return -EMFILE;
-  const PathEnd end = search_at(call, folder, call.tracee.read_text(path), FileSystem::Parts::last_link_of_open(flags));
+  const std::string written = call.tracee.read_text(path);
+  PathEnd end = search_at(call, folder, written, FileSystem::Parts::last_link_of_open(flags));
+  if ((flags & (O_ACCMODE | O_CREAT | O_TRUNC)) == O_RDONLY) end = substitute_for(call, written, std::move(end));
   const auto opened = files_of(call).open(call.process, end, flags, mode);
   // The wait holds this description, so that the other end finds it. The next try opens one for the program.
   const auto fifo = std::dynamic_pointer_cast<OpenFifo>(opened);

@@ -22,6 +22,11 @@ constexpr int stops_in_turn = 16;  // on average
 
 bool is_suspended(const Thread& thread) { return thread.process.is_stopped || thread.traced_by != 0; }
 
+void add_cpu_time(Thread& thread, Duration used) {
+  thread.cpu_time += used;
+  thread.process.cpu_time += used;
+}
+
 /// HotSpot interprets a hot loop, which makes no syscall, until one of these threads has compiled it. Nothing could
 /// preempt that loop, so these threads run first.
 bool is_jit_compiler(const Thread& thread) {
@@ -152,11 +157,11 @@ Turn Scheduler::run_to_next_stop(Thread& thread) {
     thread.signals->known_mask.reset();
   } while (turn.kind == Turn::Kind::Signal && !take_signal(kernel_, thread, turn.signal));
   if (probe) preemption_.learn(thread, *probe);
-  if (!is_fast) return turn;
-  const auto [answered, switches] = fast_syscalls_.finish(thread);
+  const auto [answered, switches] = is_fast ? fast_syscalls_.finish(thread) : FastSyscalls::Outcome{};
+  if (turn.clock_reads > answered) thread.polling.note_clock_read();  // the count includes the fast syscalls
   kernel_.clocks.now += answered * cost_of_stop;
   if (switches) end_turn();
-  if (turn.kind == Turn::Kind::Call) fast_syscalls_.learn(thread);
+  if (is_fast && turn.kind == Turn::Kind::Call) fast_syscalls_.learn(thread);
   return turn;
 }
 
@@ -171,9 +176,7 @@ void Scheduler::give_turn(Thread& thread) {
   const Time begin = kernel_.clocks.now;
   const Turn turn = run_to_next_stop(thread);
   kernel_.clocks.now += cost_of_stop;
-  const Duration used = kernel_.clocks.now - begin + (turn.kind == Turn::Kind::Spins ? pause_of_spinner : 0ms);
-  thread.cpu_time += used;
-  process.cpu_time += used;
+  add_cpu_time(thread, kernel_.clocks.now - begin);
   thread.is_at_preemption_point = turn.kind == Turn::Kind::Preempted;
 
   switch (turn.kind) {
@@ -184,6 +187,7 @@ void Scheduler::give_turn(Thread& thread) {
     case Turn::Kind::Signal:
       return record(thread, SignalStop, turn.signal, records ? "signal " + std::to_string(turn.signal) : "");
     case Turn::Kind::Instruction:
+      pause(thread, thread.polling.after_idle_stop());
       return record(thread, InstructionStop, 0, "instruction");
     case Turn::Kind::Spins:
       pause(thread, pause_of_spinner);
@@ -239,6 +243,7 @@ void Scheduler::pause(Thread& thread, Duration time) {
   if (time == Duration{}) return;
   if (thread.polling.has_reached_limit())
     kernel_.note_missing("full speed for a polling loop in " + thread.process.name);
+  add_cpu_time(thread, time);
   thread.is_spinning = true;
   thread.wait = Wait{.deadline = kernel_.clocks.after(time)};
 }

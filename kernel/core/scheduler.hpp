@@ -45,7 +45,7 @@ class Scheduler {
   void make_call(Thread&);
   void make_call_with_stall(Thread&, Stalls::Stall);
   void preempt(Thread&);
-  void pause(Thread&, Duration);  ///< outside a syscall; a signal ends the pause
+  void pause(Thread&, Duration);  ///< outside a syscall, and as CPU time; a signal ends the pause
   void record(const Thread&, long number, long result, const std::string& text);
 
   Kernel& kernel_;

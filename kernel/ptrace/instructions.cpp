@@ -41,10 +41,12 @@ void count_call_for_cpuid(Tracee& tracee) {
   if (--tracee.calls_with_trapped_cpuid == 0) tracee.run(SYS_arch_prctl, {ARCH_SET_CPUID, 1});
 }
 
+bool is_at_cpuid(const Tracee& tracee) { return is_next_instruction(tracee, "\x0f\xa2"); }
+
 bool answer_instruction(Tracee& tracee, std::uint64_t ticks) {
   if (tracee.signal_info().si_code != SI_KERNEL) return false;
   user_regs_struct& registers = tracee.registers;
-  if (is_next_instruction(tracee, "\x0f\xa2")) {
+  if (is_at_cpuid(tracee)) {
     answer_cpuid(registers);
     tracee.calls_with_trapped_cpuid = std::max(tracee.calls_with_trapped_cpuid, calls_after_new_code);
   } else {

@@ -13,6 +13,7 @@ bool trap_cpuid(Tracee&, std::uint64_t calls = calls_after_new_code);
 /// For a thread whose call was answered without the real kernel. Counts the call, and may end the trap.
 void count_call_for_cpuid(Tracee&);
 
+bool is_at_cpuid(const Tracee&);
 /// At a stop with SIGSEGV. Returns false if the cause is not rdtsc, rdtscp or cpuid. `ticks` is the result of rdtsc.
 bool answer_instruction(Tracee&, std::uint64_t ticks);
 

@@ -45,7 +45,7 @@ Opcode next_opcode(const Tracee& tracee) {
   constexpr std::string_view pushf_and_popf = "\x9c\x9d", xchg = "\x86\x87", mov_to_operand = "\x88\x89\xc6\xc7";
   constexpr std::string_view string_instructions = "\xa4\xa5\xa6\xa7\xaa\xab\xac\xad\xae\xaf";
   constexpr std::string_view system_instructions = "\x8e\xcc\xcd\xcf\xf1";  // mov to ss, int3, int, iret, int1
-  constexpr std::string_view syscall = "\x0f\x05", sysenter = "\x0f\x34", cpuid = "\x0f\xa2";
+  constexpr std::string_view syscall = "\x0f\x05", sysenter = "\x0f\x34", cpuid = "\x0f\xa2", pause = "\xf3\x90";
   constexpr char lock = '\xf0', escape = '\x0f';
 
   const std::string code = code_at_rip(tracee);
@@ -59,6 +59,7 @@ Opcode next_opcode(const Tracee& tracee) {
   if (rest.starts_with(syscall)) return {Kind::Unsteppable, at + syscall.size()};
   if (is_byte_among(opcode, string_instructions)) return {Kind::Uncountable, at + 1};
   if (rest.starts_with(cpuid)) return {Kind::Uncountable, at + cpuid.size()};
+  if (code.starts_with(pause)) return {.kind = Kind::Plain, .is_pause = true};
   const BaseRegister base = base_of_operand(prefixes, modrm, sib);
   if (opcode != escape && base == BaseRegister::Rsp) return {Kind::Plain};  // with a lock prefix, it is only a fence
   if (is_byte_among(lock, prefixes) || (is_byte_among(opcode, xchg) && has_memory_operand(modrm)))

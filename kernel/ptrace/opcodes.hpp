@@ -16,6 +16,7 @@ struct Opcode {
   };
   Kind kind;
   std::size_t length = 0;  ///< only of the last two kinds, and only if execution normally continues behind them
+  bool is_pause = false;
 };
 
 /// The instruction that the thread executes next.

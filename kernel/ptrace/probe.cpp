@@ -6,11 +6,6 @@
 namespace faultline::nodes::os {
 namespace {
 
-/// The vDSO works on values that are valid for only one turn.
-bool is_in_vdso_code(const Tracee& tracee) {
-  return tracee.registers.rip - SharedLayout::vdso_address < SharedLayout::vdso_size;
-}
-
 /// Each function returns nothing if the turn continues, and otherwise how it has ended.
 struct ProbeRunner {
   Tracee& tracee;
@@ -45,6 +40,7 @@ struct ProbeRunner {
     if (opcode.kind == Opcode::Kind::Unsteppable) return run();
     if (!is_in_vdso_code(tracee)) ++probe.executed[{opcode.kind, address}];
     ++probe.steps;
+    if (opcode.is_pause) ++probe.pauses;
     // If the thread is still inside a syscall, the first step only leaves the kernel.
     for (int tries = 0; tries < 2 && tracee.registers.rip == address; ++tries)
       if (const Stop stop = tracee.step(); stop.signal != SIGTRAP || tracee.is_at_breakpoint())
@@ -61,6 +57,10 @@ struct ProbeRunner {
 };
 
 }  // namespace
+
+bool is_in_vdso_code(const Tracee& tracee) {
+  return tracee.registers.rip - SharedLayout::vdso_address < SharedLayout::vdso_size;
+}
 
 bool can_probe(const Thread& thread) {
   constexpr std::uint64_t trap_flag = 0x100;

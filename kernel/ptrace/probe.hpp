@@ -15,10 +15,14 @@ struct Probe {
 
   // ---- results
   std::uint32_t hits = 0, steps = 0;
+  std::uint32_t pauses = 0;  ///< the steps that executed the instruction `pause`
   /// How often the steps executed each instruction before which a thread may be preempted.
   std::map<std::pair<Opcode::Kind, Address>, std::uint32_t> executed{};
   bool lacks_breakpoint = false;  ///< the host has no debug registers, or "preempt_at" occupies them all
 };
+
+/// The vDSO works on values that are valid for only one turn.
+bool is_in_vdso_code(const Tracee&);
 
 /// Whether the SIGTRAP of a probe can be hidden from the thread in its next turn.
 bool can_probe(const Thread&);

@@ -42,7 +42,8 @@ faultline_syscall_handler:
   mov %rax, .LSAVED_RAX(%rcx)
   mov %rdx, .LSAVED_RDX(%rcx)
   mov .LREADS(%rcx), %rdx
-  cmp .LFREE_READS(%rcx), %rdx
+  .byte 0x40                          # an empty REX prefix, because the addresses below enter the digest
+  cmp .LFREE_READS(%rcx), %edx
   jge .Lfast_stop
   cmp $186, %rax
   je .Lfast_gettid
@@ -162,6 +163,7 @@ namespace faultline::nodes::os {
 namespace {
 
 // vdso/clock.cpp checks the other constants of the handler.
+static_assert(offsetof(SharedLayout, free_clock_reads) == 24);
 static_assert(offsetof(SharedLayout, prepared) == 32 && offsetof(SharedLayout, prepared.waiters) == 120);
 
 constexpr Address address_of_syscall_handler = SharedLayout::vdso_address + MemoryRegion::page;

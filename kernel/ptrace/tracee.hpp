@@ -29,6 +29,16 @@ struct Stop {
   int signal = 0;
 };
 
+/// The searches of a thread for one kind of loop, since execve (timed_loop.hpp).
+struct LoopSearches {
+  int found = 0, futile = 0;
+
+  bool note(bool has_found) {
+    ++(has_found ? found : futile);
+    return has_found;
+  }
+};
+
 class Tracee {
  public:
   /// The thread must be traced.
@@ -55,6 +65,7 @@ class Tracee {
   void detach();
   bool is_spinning = false;                    ///< its last turn ended in a cycle (spin.hpp)
   std::uint64_t calls_with_trapped_cpuid = 0;  ///< that are left (instructions.hpp)
+  LoopSearches pause_searches{}, count_searches{};
 
   /// Sets up to four hardware breakpoints, which raise SIGTRAP. Returns false if the host cannot.
   bool set_breakpoints(const std::vector<Address>&);

@@ -18,6 +18,7 @@
 #include "kernel/ptrace/spawn.hpp"
 #include "kernel/ptrace/spin.hpp"
 #include "kernel/ptrace/supervisor.hpp"
+#include "kernel/ptrace/timed_loop.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -149,9 +150,11 @@ struct Tracer::State {
   std::optional<Spin> run_turn(Thread& thread, int signal, Probe* probe) {
     if (thread.tracee.is_before_call()) count_call_for_cpuid(thread.tracee);
     set_preemption_points(thread);
-    if (!probe) return run_to_stop(thread, signal);
+    if (!probe && signal != 0) return run_to_stop(thread, signal);
+    const auto run = [&] { return run_to_stop(thread, 0); };
+    if (!probe) return run_with_loop_searches(thread, shared.layout(), run);
     cpu_times.erase(thread.process.id);  // single steps are no computation
-    return run_probe(thread.tracee, *probe, [&] { return run_to_stop(thread, 0); });
+    return run_probe(thread.tracee, *probe, run);
   }
 
   /// Returns false if the signal is for the program.
@@ -231,6 +234,8 @@ long Tracer::execute(Thread& thread, const std::string& real_path, const std::ve
   if (result != 0) return result;
   tracee.answer(0);
   tracee.traps.reset();
+  tracee.pause_searches = {};
+  tracee.count_searches = {};
 
   constexpr std::uint64_t code_of_64_bits = 0x33;
   const std::string name = arguments.empty() ? "a program" : arguments[0];
@@ -275,7 +280,8 @@ Turn Tracer::run(Thread& thread, int signal, std::int64_t free_clock_reads, Prob
   layout.monotonic = clocks.read(CLOCK_MONOTONIC).count();
   layout.wall = clocks.read(CLOCK_REALTIME).count();
   layout.clock_reads = 0;
-  layout.free_clock_reads = free_clock_reads;
+  layout.free_clock_reads = static_cast<std::int32_t>(free_clock_reads);
+  layout.reads_before_stop = layout.free_clock_reads;
   state_->shared.clear_scratch();
   const std::optional<Spin> end = state_->run_turn(thread, signal, probe);
   const auto clock_reads = std::clamp<std::int64_t>(layout.clock_reads, 0, SharedLayout::clock_reads_in_turn);
@@ -291,7 +297,9 @@ Turn Tracer::run(Thread& thread, int signal, std::int64_t free_clock_reads, Prob
     thread.tracee.registers.eflags |= resume_flag;
     return {Turn::Kind::Preempted};
   }
-  if (state_->answer_signal(thread, stop->signal)) return {Turn::Kind::Instruction};
+  const bool may_be_rdtsc = stop->signal == SIGSEGV && !is_at_cpuid(thread.tracee);
+  if (state_->answer_signal(thread, stop->signal))
+    return {Turn::Kind::Instruction, 0, clock_reads + (may_be_rdtsc ? 1 : 0)};
   return {Turn::Kind::Signal, stop->signal};
 }
 

@@ -14,7 +14,8 @@ using faultline::nodes::os::SharedLayout;
 
 static_assert(SharedLayout::address == 0x7e90'0000'2000 && SharedLayout::cost_of_clock_read == 50);
 static_assert(offsetof(SharedLayout, monotonic) == 0 && offsetof(SharedLayout, wall) == 8);
-static_assert(offsetof(SharedLayout, clock_reads) == 16 && offsetof(SharedLayout, free_clock_reads) == 24);
+static_assert(offsetof(SharedLayout, clock_reads) == 16 && offsetof(SharedLayout, reads_before_stop) == 28);
+static_assert(SharedLayout::size_of_clock_read == 99);
 static_assert((1 << CLOCK_REALTIME | 1 << CLOCK_REALTIME_COARSE) == 0x21 && SYS_clock_gettime == 228);
 static_assert((1 << CLOCK_MONOTONIC | 1 << CLOCK_MONOTONIC_RAW | 1 << CLOCK_MONOTONIC_COARSE | 1 << CLOCK_BOOTTIME) ==
               0xd2);
@@ -25,7 +26,8 @@ asm(R"(
   .set MONOTONIC, 0
   .set WALL, 8
   .set READS, 16
-  .set FREE_READS, 24
+  .set READS_BEFORE_STOP, 28
+  .set SIZE_OF_CLOCK_READ, 99
   .set WALL_CLOCKS, 0x21
   .set MONOTONIC_CLOCKS, 0xd2
   .set SYS_CLOCK_GETTIME, 228
@@ -56,7 +58,7 @@ function __vdso_clock_gettime       # (clockid_t edi, timespec* rsi); preserves 
 .Lcount_read:
   mov READS(%r8), %rcx
   inc %rcx
-  cmp FREE_READS(%r8), %rcx
+  cmp READS_BEFORE_STOP(%r8), %ecx
   jg .Lsyscall
   imul $COST_OF_READ, %rcx, %rdx
   add %rdx, %rax
@@ -72,6 +74,7 @@ function __vdso_clock_gettime       # (clockid_t edi, timespec* rsi); preserves 
 .Lsyscall:
   mov $SYS_CLOCK_GETTIME, %eax
   syscall
+  .org .Lread_clock + SIZE_OF_CLOCK_READ, 0xcc
   ret
 
 .Lread_wall_clock:                  # returns seconds in rax and nanoseconds in rdx; moves rdi, rsi to r9, r10

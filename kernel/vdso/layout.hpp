@@ -28,10 +28,13 @@ struct SharedLayout {
   /// After so many reads of the clock a thread makes a call, so that others get a turn.
   static constexpr std::int64_t clock_reads_in_turn = 100;
   static constexpr std::int64_t cost_of_clock_read = 50;  ///< in nanoseconds, so that a loop on the clock ends
+  /// From the beginning of the vDSO's clock_gettime to the end of its syscall instruction.
+  static constexpr std::uint64_t size_of_clock_read = 99;
 
-  std::int64_t monotonic, wall;   ///< what these clocks showed at the beginning of the turn
-  std::int64_t clock_reads;       ///< in this turn
-  std::int64_t free_clock_reads;  ///< a later read of this turn is a call; at most `clock_reads_in_turn`
+  std::int64_t monotonic, wall;    ///< what these clocks showed at the beginning of the turn
+  std::int64_t clock_reads;        ///< in this turn
+  std::int32_t free_clock_reads;   ///< a later read of this turn is a call; at most `clock_reads_in_turn`
+  std::int32_t reads_before_stop;  ///< the same for the vDSO, but lower before a search (ptrace/timed_loop.hpp)
   PreparedResults prepared;
   alignas(4096) char scratch[4 << 20];  ///< for Tracer::copy_to_scratch()
 };

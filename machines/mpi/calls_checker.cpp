@@ -117,9 +117,7 @@ class MpiCallsChecker final : public Checker {
   void see_exit(const Observation& o, const Rank& rank) {
     if (!rank.has_initialized)
       tally_.open(check, Reason::Gap, [&] {
-        return rank.name +
-               " never called MPI_Init of Faultline's libmpi; the program must load Open MPI's libmpi.so.40 " +
-               "dynamically, and without an RPATH";
+        return rank.name + " never called MPI_Init of Faultline's libmpi; link the program dynamically with Open MPI";
       });
     else if (!rank.has_finalized)
       tally_.broken_by_cause(check, o.record,

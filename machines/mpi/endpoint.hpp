@@ -22,6 +22,7 @@ class MpiEndpoint {
   bool has_early_frames() const;
 
   bool has_booted = false;
+  bool was_initialized = false;
   bool is_initialized = false;  ///< between MPI_Init and MPI_Finalize
   bool has_left = false;        ///< the job was aborted
   std::vector<ProcessId> ranks{};

@@ -1,6 +1,9 @@
 #include "machines/mpi/rank_setup.hpp"
 
 #include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
 
 #include "machines/mpi/frames.hpp"
 
@@ -10,9 +13,29 @@ std::string_view libmpi_image();  // cmake/libmpi.cmake
 
 static constexpr const char* directory_of_libmpi = "/run/mpi";
 
+/// The standard requires this name of each implementation, and programs themselves call MPI_Init.
+static bool implements_mpi(const std::string& path) {
+  std::ifstream file(path, std::ios::binary);
+  std::string magic(4, '\0');
+  file.read(magic.data(), std::ssize(magic));
+  return magic == "\177ELF" && (std::ostringstream() << file.rdbuf()).view().contains("PMPI_Init");
+}
+
 void add_libmpi(nodes::MachineSetup& setup) {
+  const std::string library = directory_of_libmpi + std::string("/libmpi.so.40");
   setup.has_channel = true;
-  setup.files.push_back({directory_of_libmpi + std::string("/libmpi.so.40"), {}, std::string(libmpi_image())});
+  setup.files.push_back({library, {}, std::string(libmpi_image())});
+  for (const char* name : {"libmpi.so", "libmpi.so.40", "libmpi.so.40.*"}) setup.substitutes[name] = library;
+}
+
+void excuse_other_mpi(const std::string& rank, const nodes::Machine& machine, RunFacts& facts) {
+  const std::vector<std::string> files = machine.host_files();
+  const auto other = std::ranges::find_if(files, implements_mpi);
+  if (other == files.end()) return;
+  facts.gaps.push_back(
+      rank + " uses the MPI of " + std::filesystem::path(*other).filename().string() +
+      ", and never called MPI_Init of Faultline's libmpi; link the program dynamically with Open MPI 4");
+  facts.excuses.push_back({.cause = RunExcuse::Cause::Gap, .text = facts.gaps.back()});
 }
 
 void add_variables_of_rank(std::map<std::string, std::string>& variables, const PlacedMachine& machine,

@@ -3,6 +3,7 @@
 #include <span>
 
 #include "kernel/machine.hpp"
+#include "sim/engine/facts.hpp"
 #include "sim/scenario/machines.hpp"
 
 namespace faultline {
@@ -10,5 +11,9 @@ namespace faultline {
 void add_libmpi(nodes::MachineSetup&);
 void add_variables_of_rank(std::map<std::string, std::string>& variables, const PlacedMachine&,
                            std::span<const PlacedMachine> all);
+
+/// For a rank that never reached our MPI_Init. If it has loaded another MPI, it ran as a job of one, so nothing that it
+/// did is a violation.
+void excuse_other_mpi(const std::string& rank, const nodes::Machine&, RunFacts&);
 
 }  // namespace faultline

@@ -46,6 +46,7 @@ void MachineStep::take_frame(const nodes::MachineOutput::ChannelData& data) {
   }
   ctx_.report(MpiReport::Called{header.kind, text, place, header.stream, header.number, header.rank});
   if (header.kind == Initialized || header.kind == Finalized) computer_.mpi.is_initialized = header.kind == Initialized;
+  if (header.kind == Initialized) computer_.mpi.was_initialized = true;
   if (header.kind == Misused || header.kind == Aborted) {
     ctx_.note("[the job ends because of " + text + "]");
     abort_job();

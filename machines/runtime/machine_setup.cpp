@@ -158,6 +158,11 @@ nodes::Command command_of_machine(const Scenario& scenario, ProcessId p, const M
   return command;
 }
 
+std::string input_of_machine(const Scenario& scenario, ProcessId p) {
+  const MachineGroup& group = group_of_process(scenario, p);
+  return group.mpi && p != mpi_ranks_of(scenario).front() ? "" : group.input;  // as under mpirun
+}
+
 std::string name_of_machine_program(const std::string& written, const PlacedMachine& machine,
                                     std::span<const PlacedMachine> all) {
   try {

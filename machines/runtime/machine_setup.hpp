@@ -19,6 +19,9 @@ void set_timed_settings(nodes::MachineSetup&, const MachineGroup&);
 nodes::MachineSetup setup_of_machine(const Scenario&, ProcessId);
 nodes::Command command_of_machine(const Scenario&, ProcessId, const MachineCommand&);
 
+/// The stdin of the machine's first command.
+std::string input_of_machine(const Scenario&, ProcessId);
+
 /// The name for reports of the first word of a command: "redis-server" for "{env REDIS: /usr/bin/redis-server}". A word
 /// whose placeholders cannot be filled stays as it is.
 std::string name_of_machine_program(const std::string& written, const PlacedMachine&,

@@ -175,6 +175,7 @@ struct MachineGroup {
   bool is_managed = false;           ///< it implies `is_trusted`, but random faults include outages
   std::vector<std::string> ports{};  ///< such as "8080:80": clients reach its port 80 at localhost:8080
   std::optional<TestSuite> suite{};
+  std::string input{};  ///< the stdin of the first command; in an MPI job only rank 0 reads it
   bool operator==(const MachineGroup&) const = default;
 };
 

@@ -130,6 +130,10 @@ MachineKeys keys_of_group(MachineGroup& group, MachineWorkload& workload) {
           "A directory that is the machine's root file system, such as an unpacked container image. It is never "
           "modified. Default: the host's root.",
           {.scope = Adapter}),
+      machine_key("stdin", group.input, Is::text,
+                  "The standard input of the first command, without placeholders. In an MPI job, only rank 0 gets it. "
+                  "Default: empty.",
+                  {.examples = R"("3\n")"}),
       machine_key("restart", group.restart, Is::restart,
                   "Whether a command is restarted after it exits. Default: $default."),
       machine_key("trusted", group.is_trusted, Is::flag,
@@ -196,7 +200,7 @@ MachineKeys keys_of_group(MachineGroup& group, MachineWorkload& workload) {
       machine_key(
           "agree", group.agreed, Is::log_texts,
           "All log lines of the group that contain this string must be equal from there on. Each string of a list "
-          "is checked separately, and so is each word that stands in place of {key}.",
+          "is checked separately, and so is each {key}, which extends to the next text or to white space.",
           {.examples = R"("decided", "commits index {key}:")"}),
       machine_key("exclusive", group.exclusive, Is::exclusive_role,
                   R"(A role that at most one machine may have at a time, from a log line with "begins" until one with )"

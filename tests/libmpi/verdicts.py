@@ -4,6 +4,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -11,7 +12,7 @@ import tempfile
 HERE = pathlib.Path(__file__).resolve().parent
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(HERE.parent / "machines"))
-from scripts import run_tests  # noqa: E402
+from scripts import compiled, run_tests  # noqa: E402
 
 FAULTLINE = os.path.abspath(sys.argv[1])
 DIRECTORY = tempfile.TemporaryDirectory()
@@ -212,6 +213,71 @@ def test_the_example_fails_until_it_is_fixed():
     for flags, code in [([], 1), (["-DFIXED"], 0)]:
         compile_mpi(HERE / "../../examples/mpi/election.c", "election", *flags)
         fuzz("unused", "--agree", "leader is", code=code, runs=300 if code else 30, program="./election")
+
+
+LOADS = """
+#include <dlfcn.h>
+int main(int, char** names) {
+  int (*init)(void*, void*) = dlsym(dlopen(names[1], RTLD_NOW), "MPI_Init");
+  int (*finalize)(void) = dlsym(dlopen(names[2], RTLD_NOW), "MPI_Finalize");
+  return init(0, 0) || finalize();
+}"""
+OTHER_MPI = """
+#include <stdio.h>
+int PMPI_Init(void) { return puts("alone"); }
+int MPI_Init(void) { return PMPI_Init(); }"""
+ASKS = """
+#include <mpi.h>
+#include <stdio.h>
+#include <string.h>
+int main(void) {
+  int rank;
+  char line[32] = "";
+  MPI_Init(0, 0);
+  MPI_Comm_rank(MPI_COMM_WORLD, &rank);
+  if (fread(line, 1, sizeof line - 1, stdin) > 0 && rank > 0) return 1;
+  if (strcmp(line, "wait {name}\\n") == 0) MPI_Recv(0, 0, MPI_INT, 1, 0, MPI_COMM_WORLD, MPI_STATUS_IGNORE);
+  return MPI_Finalize();
+}"""
+
+
+def test_each_name_of_the_library_leads_to_ours():
+    installed = subprocess.check_output(["mpicc", "-print-file-name=libmpi.so"], text=True).strip()
+    loads = compiled(LOADS)
+    versioned = os.path.realpath(installed)
+    for names in [("libmpi.so", "libmpi.so.40"), ("libmpi.so.40", installed), (versioned, "libmpi.so")]:
+        faultline("run", "--np", "2", loads, *names, code=0)
+    compile_mpi(HERE / "bugs.c", "with_rpath", "-Wl,--disable-new-dtags,-rpath," + os.path.dirname(installed))
+    faultline("run", "--np", "3", "./with_rpath", "small_sends", code=0)
+
+
+def test_a_rank_with_another_library_violates_nothing():
+    shutil.copy(compiled(OTHER_MPI, "-shared", "-fPIC"), "libmpich.so.12")
+    fails = [compiled(LOADS), "./libmpich.so.12", "./libmpich.so.12"]
+    output = faultline("run", "--np", "2", "--json", "--forbid", "alone", *fails, code=3)
+    assert not violations(findings(output)) and "the MPI of libmpich.so.12" in output, output
+    assert "RUNS" in violations(findings(faultline("run", "--np", "2", "--json", "false", code=1)))
+
+
+def test_stdin_reaches_rank_0_and_is_saved():
+    pathlib.Path("asks.c").write_text(ASKS)
+    compile_mpi("asks.c", "asks")
+    job = ["--np", "2", "./asks"]
+    for harmless in ["", "go\n"]:
+        faultline("run", *job, stdin=harmless, code=0)
+    [failure] = json.loads(faultline("fuzz", "--json", "--runs", "1", *job, stdin="wait {name}\n", code=1))["failures"]
+    assert "deadlock: rank0 waits in MPI_Recv" in faultline("run", failure["file"], stdin="", code=0)
+    binary = subprocess.run([FAULTLINE, "run", *job], input=b"\xff", capture_output=True)
+    assert binary.returncode == 2 and b"UTF-8" in binary.stderr, binary
+
+
+def test_a_job_that_reads_no_stdin_does_not_wait_for_it():
+    job = [FAULTLINE, "run", "--np", "3", "--json", "./bugs", "small_sends"]
+    digest = json.loads(subprocess.check_output(job, stdin=subprocess.DEVNULL))["digest"]
+    for ends in [os.pipe(), os.openpty()[::-1]]:
+        os.write(ends[1], b"unread\n")
+        assert json.loads(subprocess.check_output(job, stdin=ends[0], timeout=60))["digest"] == digest
+        assert os.read(ends[0], 100) == b"unread\n"
 
 
 def test_wrong_usage_says_what_to_do():

@@ -1,12 +1,20 @@
 #include "tools/load/mpi_options.hpp"
 
+#include <poll.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/load/machine_inputs.hpp"
+#include "tools/system/modules.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {
@@ -20,6 +28,29 @@ bool looks_like_mpi_program(const std::string& path) {
   std::ifstream(path, std::ios::binary).read(head.data(), std::ssize(head));
   if (head.starts_with("\177ELF")) return head.contains("libmpi.so");
   return path.ends_with(".py") && head.contains("mpi4py");
+}
+
+/// False if stdin is closed, a device such as /dev/null, or a pipe at its end. It neither waits nor reads.
+bool may_have_stdin() {
+  struct stat status{};
+  if (fstat(STDIN_FILENO, &status) != 0) return false;
+  if (S_ISCHR(status.st_mode)) return isatty(STDIN_FILENO) != 0;
+  pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
+  poll(&input, 1, 0);
+  return input.revents != POLLHUP;
+}
+
+/// Returns nothing unless the input can be part of a scenario, which is UTF-8 and limited in size.
+std::optional<std::string> read_stdin_of_job() {
+  if (isatty(STDIN_FILENO) != 0) std::cerr << "rank 0 reads stdin: type all of its input, then Ctrl-D\n";
+  std::string input(json_text::max_bytes, '\0');
+  input.resize(std::fread(input.data(), 1, input.size(), stdin));
+  try {
+    if (nlohmann::json(input).dump().size() < json_text::max_bytes) return input;
+    return std::nullopt;
+  } catch (const nlohmann::json::type_error&) {
+    return std::nullopt;
+  }
 }
 
 }  // namespace
@@ -65,13 +96,26 @@ std::variant<Loaded, std::vector<Problem>> MpiOptions::load(const std::vector<st
   if (allows_unreceived) group["mpi"] = {{"allow_unreceived", true}};
   if (!exclusive.empty()) group["exclusive"]["begins"] = exclusive;
   if (!exclusive_until.empty()) group["exclusive"]["ends"] = exclusive_until;
-  const nlohmann::ordered_json all{{"name", std::filesystem::path(name()).stem()},
-                                   {"machines", {{"rank", group}}},
-                                   {"network", {{"latency", "100us"}}},
-                                   {"until", "60s"}};
-  auto read = load_text(all.dump(2, ' ', false, nlohmann::json::error_handler_t::replace), name(), sets);
+  nlohmann::ordered_json all{{"name", std::filesystem::path(name()).stem()},
+                             {"machines", {{"rank", group}}},
+                             {"network", {{"latency", "100us"}}},
+                             {"until", "60s"}};
+  const auto load_all = [&] {
+    return load_text(all.dump(2, ' ', false, nlohmann::json::error_handler_t::replace), name(), sets);
+  };
+  auto read = load_all();
   if (const auto* loaded = std::get_if<Loaded>(&read))
     if (auto missing = find_missing_inputs(*loaded); !missing.empty()) read = std::move(missing);
+  // Nobody may ever close our stdin, so only a job that needs it waits for it.
+  if (const auto* loaded = std::get_if<Loaded>(&read);
+      loaded && may_have_stdin() && modules().job_reads_stdin && modules().job_reads_stdin(loaded->scenario)) {
+    const std::optional<std::string> input = read_stdin_of_job();
+    if (!input)
+      return std::vector<Problem>{
+          {name(), 0, 0, {}, "stdin must be UTF-8 text below 16 MiB; pass other input with sh -c './program < file'"}};
+    all["machines"]["rank"]["stdin"] = *input;
+    read = load_all();
+  }
   if (auto* problems = std::get_if<std::vector<Problem>>(&read))
     for (Problem& problem : *problems) problem = {problem.file, 0, 0, {}, problem.message};
   return read;

@@ -16,6 +16,7 @@ struct MpiOptions {
   /// Takes the arguments of the command line, and returns whether they are the command of a job. Throws Misuse.
   bool take_command(const std::vector<std::string>& words);
 
+  /// Our stdin becomes part of the scenario if the job reads it.
   /// The problems have no place in a file, because the user has written none.
   std::variant<Loaded, std::vector<Problem>> load(const std::vector<std::string>& sets) const;
   /// Stands for the scenario's file in messages, and makes paths relative to the working directory.

@@ -42,8 +42,10 @@ struct SeedRuns {
   std::uint64_t digest = 0;  ///< of all seeds with their digests
   bool interrupted = false;
   double real_seconds = 0;
-  std::set<std::string> gaps{};  ///< RunFacts::gaps of all runs
-  SeedLatencies latencies{};     ///< only if they were asked for
+  std::set<std::string> gaps{};            ///< RunFacts::gaps of all runs
+  SeedLatencies latencies{};               ///< only if they were asked for
+  std::vector<KilledLoop> killed_loops{};  ///< of the lowest seed that had any; not on ranks
+  std::uint64_t seed_of_killed_loops = 0;
 };
 
 /// Runs every seed from first to last on `jobs` threads. The calling thread calls `progress` ten times a second with

@@ -86,6 +86,8 @@ struct Modules {
   std::map<std::string, std::optional<std::string> (*)(const Trace&, std::ostream&)> exporters;
   /// By the name for `describe --page`.
   std::map<std::string, void (*)(std::ostream&)> pages;
+  /// Whether an MPI job reads its stdin. It takes a run to find out.
+  bool (*job_reads_stdin)(Scenario) = nullptr;
   std::optional<RunExtensions> run_extensions;
   std::optional<OnDemandBuild> on_demand;
 };
