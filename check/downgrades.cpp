@@ -127,7 +127,7 @@ struct Rule {
 using enum DowngradeStage;
 constexpr std::optional<Verdict> any_verdict;
 
-/// docs/reference/checks.md has the same list for users.
+/// docs/reference/verdicts.md explains their reasons to users.
 constexpr Rule rules[] = {
     {Module, Verdict::Violated, instance_may_be_retired, Reason::Retired},
     {Service, any_verdict, service_made_no_progress, Reason::NoProgress},

@@ -97,8 +97,11 @@ std::vector<std::string> variables_of_shell_in(const Scenario& scenario) {
 }
 
 void add_variables_of_shell(Scenario& scenario) {
-  for (const std::string& source : variables_of_shell_in(scenario))
-    scenario.host.variables[source] = hash_of_variable(source, scenario.host);
+  for (const std::string& source : variables_of_shell_in(scenario)) {
+    const auto value = find_variable(source, scenario.host.directory, nullptr);
+    const bool is_withheld = value && is_secret(name_of_variable(source), *value);
+    scenario.host.variables[source] = is_withheld ? withheld_variable : hash_of_variable(source, scenario.host);
+  }
 }
 
 void mask_quoted_secrets(Scenario& scenario) {

@@ -16,11 +16,11 @@ inline constexpr std::string_view note_about_host_cpu =
 
 /// The sources of the machines' variables (shell_variables.hpp), except those that a packed failure contains. Sorted.
 std::vector<std::string> variables_of_shell_in(const Scenario&);
-/// Adds each of them to HostFacts::variables, with a hash or with "unset", because a value may be a secret.
+/// Adds each of them to HostFacts::variables, with a hash, "unset" or `withheld_variable`, and never with its value.
 void add_variables_of_shell(Scenario&);
 /// Masks what a failure of an earlier release quotes from its logs, so that its triggers match the masked lines.
 void mask_quoted_secrets(Scenario&);
-/// Replaces the hash in a packed failure, because a short secret could be guessed from it. It matches any value.
+/// Replaces the hash of a secret, which would confirm a guess, and all hashes in a pack. It matches any value.
 inline constexpr std::string_view withheld_variable = "set";
 
 /// How this computer differs today from the one on which a run was saved.

@@ -25,6 +25,12 @@ class Api(Project):
         self.assertIn('"seed": 7', again.stdout)
         self.assertEqual(faultline.run(file, env={"WORD": "no"}).verdict, "violated")
 
+    def test_the_printed_command_refers_to_a_value_from_the_environment(self):
+        file = self.write("s.json", {"machines": {"user": {"client": True, "command": "true"}}, "until": "1s"})
+        with unittest.mock.patch.dict(os.environ, CI_SECRET="madeup-1"):
+            run = faultline.run(file, env={"PASSWORD": os.environ["CI_SECRET"]})
+        self.assertTrue(run.command.startswith('PASSWORD="$CI_SECRET" faultline run'), run.command)
+
     def test_an_override_that_looks_like_json_stays_a_string_where_one_is_needed(self):
         for text in '"q"', "null", "[x]", "[1]", "true":
             file = self.write("s.json", {"until": "1s", "machines": {"a": {

@@ -243,7 +243,7 @@ std::optional<std::string> describe_property(const std::string& name) {
   for (const PortInfo* port : catalog().ports()) add(port->name, port->source, port->properties);
   for (const Algorithm* a : catalog().all_algorithms()) add(a->name, a->about.source, a->properties);
   add("every port", "docs/reference/verdicts.md", {&progress_property, 1});
-  add("every run", "docs/reference/checks.md", properties_of_any_run);
+  add("every run", "docs/reference/verdicts.md", properties_of_any_run);
   if (ports.empty()) return std::nullopt;
   return dumped({{"kind", "property"}, {"name", check}, {"ports", ports}});
 }

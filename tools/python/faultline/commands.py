@@ -15,6 +15,7 @@ from .results import Campaign, Run, campaign_of, run_of
 
 Path = str | os.PathLike[str]
 VERDICT_EXIT_CODES = (0, 1, 3)  # docs/reference/verdicts.md
+SHORTEST_SECRET = 6  # as in sim/scenario/secret_filter.cpp
 
 
 class Error(Exception):
@@ -57,6 +58,12 @@ def _setting(target: Path, path: str, value: object, env: Mapping[str, str] | No
     return quoted if not is_valid(plain) and is_valid(quoted) else plain
 
 
+def _shell_word(value: str) -> str:
+    """A value that comes from the environment may be a secret, so it is printed as a reference."""
+    names = [name for name in os.environ if os.environ[name] == value and name.isidentifier()]
+    return f'"${names[0]}"' if names and len(value) >= SHORTEST_SECRET else shlex.quote(value)
+
+
 def _execute(subcommand: str, target: Path, options: Mapping[str, object], overrides: Mapping[str, object] | None,
              args: Sequence[str], env: Mapping[str, str] | None) -> tuple[dict[str, Any], int, str]:
     """Returns the JSON report, the exit code, and the shell command that prints the report as text."""
@@ -69,7 +76,7 @@ def _execute(subcommand: str, target: Path, options: Mapping[str, object], overr
     for path, value in (overrides or {}).items():
         words += ["--set", _setting(target, path, value, env)]
     words += args
-    variables = "".join(f"{name}={shlex.quote(value)} " for name, value in (env or {}).items())
+    variables = "".join(f"{name}={_shell_word(value)} " for name, value in (env or {}).items())
     command = f"{variables}faultline {shlex.join(words)}"
     program = find_program()
     try:
