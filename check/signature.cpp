@@ -87,7 +87,7 @@ std::string cause_of_end(std::string_view text, std::string_view frames) {
                                            text_between(text, "Assertion failed: ", " (")})  // musl
     if (!assertion.empty()) return "assert " + std::string(assertion);
   const std::string_view quote = first_quote_in(text);
-  const std::string type = exception_type_in(quote);
+  std::string type = exception_type_in(quote);
   if (!type.empty() && !type.contains("Assertion")) return type;
   const std::string_view statement = text_between(frames, "    assert ", "  File ");  // Python
   return statement.empty() ? lasting_words(quote) : "assert " + std::string(statement);

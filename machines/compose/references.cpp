@@ -123,14 +123,14 @@ std::string References::with_marked_words(std::string_view text) {
     const std::vector<std::string_view> words = words_of_value(whole.value);
     if (whole.word != 0 || (words.size() == 1 && words[0] == whole.value)) return mark(whole);
     std::string out;
-    const char* copied = whole.value.data();
+    std::string_view rest = whole.value;
     Reference part = whole;
     for (const std::string_view word : words) {
       ++part.word;
-      out.append(copied, word.data()).append(mark(part));
-      copied = word.data() + word.size();
+      out.append(rest.begin(), word.begin()).append(mark(part));
+      rest = {word.end(), rest.end()};
     }
-    return out.append(copied);
+    return out.append(rest);
   });
 }
 

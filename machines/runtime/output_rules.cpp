@@ -136,9 +136,10 @@ void OutputRules::finish(Tally& tally) const {
   finish_roles(tally);
   for (const auto& [rule, was_compared] : was_compared_) {
     if (was_compared) continue;
-    const std::string why =
-        fmt::format(R"(no two machines of {} logged comparable lines with "{}" of "agree")", rule.first, rule.second);
-    tally.open_by_cause(check_of_agreement, Reason::NoProgress, "uncompared", [&] { return why; });
+    tally.open_by_cause(check_of_agreement, Reason::NoProgress, "uncompared", [&] {
+      return fmt::format(R"(no two machines of {} logged comparable lines with "{}" of "agree")", rule.first,
+                         rule.second);
+    });
   }
 }
 

@@ -177,12 +177,13 @@ class FuzzRun {
     if (arguments_.json) return;
     console_.out << console_.paint(Style::Bold, printable(title_)) << ": ";
     console_.out << budget_.in_words() << " from seed " << seeds().seed << ", fault model " << campaign_.model
-                 << ", strategy " << arguments_.strategy << std::endl;
+                 << ", strategy " << arguments_.strategy << '\n';
     if (target_.scenario && campaign_.model == "inside" && !system_of(*target_.scenario).words().campaign_note.empty())
-      console_.out << system_of(*target_.scenario).words().campaign_note << std::endl;
+      console_.out << system_of(*target_.scenario).words().campaign_note << '\n';
     if (campaign_.model == "maelstrom")
       console_.out << "only partitions, as in Maelstrom; --model inside adds other faults, such as duplicate messages"
-                   << std::endl;
+                   << '\n';
+    console_.out << std::flush;
   }
   /// Shrinking real programs takes long, and piped output shows no progress.
   void say_what_was_found() const {
@@ -193,7 +194,8 @@ class FuzzRun {
       if (!drafts_[i].file.empty()) console_.out << "  saved as " << printable(drafts_[i].file) << '\n';
     }
     if (TimeLimit::has_expired()) return;
-    console_.out << "shrinking a failure takes up to " << FuzzBudget::shrinking_time(campaign_.report) << std::endl;
+    console_.out << "shrinking a failure takes up to " << FuzzBudget::shrinking_time(campaign_.report) << '\n'
+                 << std::flush;
   }
   std::string progress_line(const FuzzReport& all) const {
     std::string line = grouped(all.runs) + " runs, " + rate_text(campaign_, all, "");
