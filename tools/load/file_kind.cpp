@@ -52,7 +52,7 @@ constexpr const char* lines_of_own_histories[] = {
     "INFO  jepsen.util - [0-9]*\t:*\t:*\t*",
 };
 
-std::string beginning_of(std::istream&& in, std::size_t most) {
+std::string first_bytes_of(std::istream&& in, std::size_t most) {
   std::string bytes(most, '\0');
   bytes.resize(static_cast<std::size_t>(in.read(bytes.data(), std::ssize(bytes)).gcount()));
   return bytes;
@@ -75,7 +75,7 @@ bool has_only_own_history_lines(const std::string& file) {
 bool is_packed_failure(const std::string& file) {
   constexpr std::size_t header_size = 512, owner_name = 265;
   std::ifstream in(file, std::ios::binary);
-  const std::string header = beginning_of(history::InflateStream(in, history::DeflateWrapper::Gzip), header_size);
+  const std::string header = first_bytes_of(history::InflateStream(in, history::DeflateWrapper::Gzip), header_size);
   return header.size() == header_size && matches_signature(header, "files/..*") && header[owner_name] == '\0';
 }
 
@@ -108,7 +108,7 @@ bool is_own_output(const std::string& file, Writes kind) {
   if (kind == Writes::History) return is_own_output(file, Writes::HistorySvg) || has_only_own_history_lines(file);
   if (kind == Writes::Archive) return is_packed_failure(file);
   if (kind == Writes::Coverage && is_own_lcov(file)) return true;
-  const std::string beginning = beginning_of(std::ifstream(file, std::ios::binary), bytes_that_identify);
+  const std::string beginning = first_bytes_of(std::ifstream(file, std::ios::binary), bytes_that_identify);
   return std::ranges::any_of(output_signatures, [&](const OutputSignature& signature) {
     return signature.kind == kind && matches_signature(beginning, signature.pattern);
   });
@@ -133,7 +133,7 @@ std::optional<std::string> old_text_of(const std::string& file) {
   std::error_code problem;
   const auto size = std::filesystem::file_size(file, problem);  // fails for a pipe, which reading would empty
   if (problem || size > json_text::max_bytes) return {};
-  auto text = decode_text(beginning_of(std::ifstream(file, std::ios::binary), size), StrayBytes::Keep);
+  auto text = decode_text(first_bytes_of(std::ifstream(file, std::ios::binary), size), StrayBytes::Keep);
   if (auto* decoded = std::get_if<std::string>(&text)) return std::move(*decoded);
   return {};
 }
