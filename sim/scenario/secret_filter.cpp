@@ -101,13 +101,13 @@ SecretEscape escape_at_start(std::string_view text) {
 }
 
 /// How far the start of a text spells a secret.
-struct Spelling {
+struct SpeltSecret {
   std::size_t of_text = 0, of_secret = 0;
 };
 
-Spelling spelling_of_secret(std::string_view secret, std::string_view text) {
+SpeltSecret spelling_of_secret(std::string_view secret, std::string_view text) {
   if (text.starts_with(secret)) return {secret.size(), secret.size()};
-  Spelling done;
+  SpeltSecret done;
   while (done.of_secret < secret.size() && done.of_text < text.size()) {
     const SecretEscape escape = escape_at_start(text.substr(done.of_text));
     if (escape.size > 0 && secret.substr(done.of_secret).starts_with(escape.bytes))
