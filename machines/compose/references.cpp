@@ -171,7 +171,8 @@ std::optional<std::string> read_from_env_files(const std::string& name, std::str
     if (sources.assigned.contains(other)) return sources.assigned.at(other);
     return find_variable(other, files.empty() ? "" : here, nullptr);
   };
-  const Variables& variables = variables_in_files(sources.files, here + '\n' + std::string(files), outer);
+  const std::string key = here + '\n' + std::string(files);
+  const Variables& variables = variables_in_files(sources.files, key, outer);
   return variables.contains(name) ? std::optional(variables.at(name)) : std::nullopt;
 }
 

@@ -52,7 +52,8 @@ wait_for_worker() {
   done
 }
 same_campaign() {
-  diff <(grep -v '"real_seconds"\|"seconds"' "$work/alone") <(grep -v '"real_seconds"\|"seconds"' "$work/out") \
+  local real_time='"(real_|baseline_)?seconds"'
+  diff <(grep -Ev "$real_time" "$work/alone") <(grep -Ev "$real_time" "$work/out") \
     >"$work/diff" || fail "ranks find something else than one process: $(cat "$work/diff")"
 }
 expect_verdict() { grep -q "$1" "$work/out" || fail "found no '$1'"; }
