@@ -18,7 +18,7 @@ set(scripts aiming assertions clients dead_parts disks examples faults histories
   early_finish fast_mode final_reads known_failures adapters redirects roles happened
   calls decoded_calls explained_calls pcap containers default_checks output_rules syscall_faults)
 # Those that are not in `scripts` are too slow for `elsewhere`, or have their own PATH or mounts.
-foreach(name IN LISTS scripts ITEMS compose images secrets small_disk wrong_services)
+foreach(name IN LISTS scripts ITEMS compose images secrets small_disk)
   faultline_machine_test(${name} "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/${name} $<TARGET_FILE:faultline>)
 endforeach()
 set_tests_properties(machines_disks machines_verdicts PROPERTIES LABELS "quick;one_build")
@@ -40,6 +40,9 @@ faultline_machine_test(tracer "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/tracer 
 faultline_machine_test(tracer_java machines ${CMAKE_CURRENT_LIST_DIR}/tracer $<TARGET_FILE:faultline> java)
 faultline_machine_test(races "slow;one_build" ${CMAKE_CURRENT_LIST_DIR}/races $<TARGET_FILE:faultline> quick)
 faultline_machine_test(races_slow machines ${CMAKE_CURRENT_LIST_DIR}/races $<TARGET_FILE:faultline> slow)
+set(wrong_services ${CMAKE_CURRENT_LIST_DIR}/wrong_services $<TARGET_FILE:faultline>)
+faultline_machine_test(wrong_services "slow;one_build" ${wrong_services} test_quick)
+faultline_machine_test(wrong_services_slow machines ${wrong_services} test_slow)
 set(call_search ${CMAKE_CURRENT_LIST_DIR}/call_search $<TARGET_FILE:faultline>)
 faultline_machine_test(call_search "slow;one_build" ${call_search} quick)
 faultline_machine_test(call_search_slow machines ${call_search} slow)
