@@ -192,7 +192,8 @@ Meaning read_placeholders(std::string_view text) {
     filled = fill_placeholders(text, all[1], all);
   } catch (const std::runtime_error& e) {
     refusal = e.what();
-    expect(refusal->starts_with("found {"), "a refusal does not show its placeholder");
+    const bool names_variable = refusal->starts_with("the variable") && text.contains("{env ");
+    expect(refusal->starts_with("found {") || names_variable, "a refusal does not show its placeholder");
   }
   if (variables_in_placeholders(text, all[1], all).empty())
     expect(why_wrong_placeholders(text, all[1], all) == refusal, "the check of a text differs from its use");

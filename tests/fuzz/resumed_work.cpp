@@ -100,7 +100,8 @@ const SmallSearch& search_of_old_file() {
 
 Meaning read_old_search(std::string_view bytes) {
   Meaning found = search_of_old_file().go_on_from(bytes);
-  expect(!found || found == search_of_old_file().whole() + " anew", "a file without a checksum changes the result");
+  const std::string right = search_of_old_file().whole() + (bytes.empty() ? "" : " anew");  // empty: nothing was saved
+  expect(!found || found == right, "a file without a checksum changes the result");
   return found;
 }
 

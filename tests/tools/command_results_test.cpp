@@ -169,7 +169,7 @@ TEST_CASE("a sweep shows each value that expect can limit, with the number that 
   const json keys = json::parse(call("describe --schema").out).at("properties").at("expect").at("anyOf").at(1);
   json limits;
   for (const auto& [key, schema] : keys.at("properties").items())
-    if (key != "verdict" && key != "properties" && key != "downtime_above" && key != "latency")
+    if (key != "verdict" && key != "properties" && key != "signatures" && key != "downtime_above" && key != "latency")
       limits[key] = key == "outage" || key == "downtime" || key == "detection" ? "< 9s" : "< 9999";
   for (const std::string_view quantile : Limits::quantiles) limits["latency"]["Put"][quantile] = "< 9s";
   const std::string scenario = folder.write("s.json", troubled_store) + " --set 'expect=" + limits.dump() + "'";

@@ -55,7 +55,7 @@ TEST_CASE("a model file may have version 1, and is refused with a later version"
     return nlohmann::json::parse(ran.out).at("digest").get<std::string>();
   };
   CHECK(digest_with(R"({"version": 1, "crashes": 2})") == digest_with(R"({"crashes": 2})"));
-  CHECK(digest_with(R"({"version": 1, "crashes": 2})") != digest_with(R"({"version": 1})"));
+  CHECK(digest_with(R"({"version": 1, "crashes": 2})") != digest_with(R"({"version": 1, "crashes": 1})"));
   const std::string later = folder.write("later.json", R"({"galaxies": 3, "version": 2})");
   check_refusal_of_version("fuzz BasicBroadcast --model " + later, later + ":1:28");
 }
