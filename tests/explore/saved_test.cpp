@@ -124,9 +124,11 @@ TEST_CASE_METHOD(WithSavedTree, "a saved search with a flipped bit, a cut or mor
     std::string flipped = whole;
     flipped[at] = static_cast<char>(flipped[at] ^ (1 << at % 8));
     check_refusal(flipped);
-    check_refusal(whole.substr(0, at));
+    if (at > 0) check_refusal(whole.substr(0, at));
   }
   check_refusal(whole + '\0');
+  folder.write("search", "");  // as mktemp makes it
+  CHECK_NOTHROW(search_model(CountedTree{calls}, options));
 }
 
 TEST_CASE("no state that waits is lost if the last ones were loaded to the disk") {
