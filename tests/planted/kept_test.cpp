@@ -2,7 +2,6 @@
 #include "tests/planted/kept.hpp"
 
 #include "check/expected.hpp"
-#include "check/signature.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "tests/planted/hard.hpp"
 
@@ -26,9 +25,7 @@ TEST_CASE("the scenario of a bug violates a property that the bug breaks") {
     const WithBug planted(*bug);
     const Scenario scenario = kept_scenario(*bug);
     const JudgedRun run = judged_run(scenario, deploy(scenario), {.go_on = GoOn::IfViolated});
-    Expect expect = scenario.expect;
-    expect.signatures = signatures_of(run.findings);  // a bug may break further properties
-    CHECK(surprises(expect, run.findings) == std::vector<std::string>{});
+    CHECK(surprises(scenario.expect, run.findings) == std::vector<std::string>{});
     const auto is_predicted = [&](const Failure& failure) { return breaks(*bug, failure.check); };
     CHECK(std::ranges::any_of(try_scenario(scenario).failures, is_predicted));
   }
