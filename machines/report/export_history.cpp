@@ -9,6 +9,7 @@
 #include "machines/runtime/history_lines.hpp"
 #include "sim/scenario/machines.hpp"
 #include "sim/scenario/read.hpp"
+#include "tools/load/checksum.hpp"
 #include "tools/trace/machine_words.hpp"
 #include "tools/trace/text.hpp"
 
@@ -36,7 +37,8 @@ std::optional<std::string> export_history(const Trace& trace, std::ostream& out)
   const auto read = events.read(*model, "");
   if (const auto* wrong = std::get_if<UnreadableEvent>(&read))
     return "the event of " + wrong->machine + " at " + time_text(wrong->at) + " cannot be read, because " + wrong->why;
-  out << write_history(std::get<HistoryOfRun>(read).history, history::Format::Jsonl);
+  out << tools::with_checksum(write_history(std::get<HistoryOfRun>(read).history, history::Format::Jsonl),
+                              tools::Writes::History);
   return std::nullopt;
 }
 

@@ -39,6 +39,6 @@ void complete_node_scenario(Scenario&, bool has_workload);
 /// The protocol with that parameter, as it is written to a file.
 Protocol with_stated_requests(Protocol);
 /// The scenario of a trace or recording, with that parameter if the version `tool` that stored it needs it.
-std::string migrate_stored_scenario(std::string text, std::string_view tool = {});
+std::string migrate_stored_scenario(std::string text, std::string_view tool);
 
 }  // namespace faultline

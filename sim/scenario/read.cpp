@@ -108,6 +108,7 @@ void ScenarioReader::scenario(Value root) {
              {"unconfirmed", flag(out_.unconfirmed)},
              {"schedule", unless_machines(schedule(out_.schedule), "but only the seed can choose their events")},
              {"host", [this](Value v) { host(v); }},
+             {"checksum", [](Value) {}},  // tools/load/checksum.hpp
              {"extends",
               [this](Value v) {  // tools/run/extend.cpp has merged the files
                 problem(v.key(), "found \"extends\" in a scenario that was not read from a file");

@@ -13,7 +13,7 @@ def archive() -> bytes:
     return packed.getvalue()
 
 
-SCENARIO = {"processes": 2, "protocol": "EagerReliableBroadcast", "until": "1s"}
+SCENARIO = {"processes": 2, "protocol": "EagerReliableBroadcast", "until": "1s", "seed": 7, "faults": []}
 FOREIGN = {
     ".html": [b'<!doctype html>\n<html lang="en">\n<head>\n<title>Notes - Faultline</title>\n'],
     ".xml": [b'<?xml version="1.0" encoding="UTF-8"?>\n<testsuite name="pytest" tests="0">\n</testsuite>\n'],
@@ -21,6 +21,6 @@ FOREIGN = {
     ".csv": [b"time_ms,client\n1,2\n"],
     ".md": [b"# A bug\n\nFound by hand.\n"],
     ".json": [json.dumps(SCENARIO).encode(), (json.dumps(SCENARIO, indent=2) + "\n").encode()],
-    ".jsonl": [b'{"process": 0, "type": "invoke", "f": "read", "value": null}\n'],
+    ".jsonl": [b'{"process": 0, "type": "invoke", "f": "read", "value": null, "time": 0}\n'],
     ".gz": [archive()],
 }

@@ -37,6 +37,19 @@ def results_and_scripts_are_not_replaced(place):
         place.refuses(["export", TRACE, "--format", "scenario", "--out", name], LOST)
 
 
+def an_edited_scenario_or_history_is_kept(place: Place) -> None:
+    place.works(["export", TRACE, "--format", "scenario", "--out", "first.json"])
+    place.works(["run", "first.json", "--trace", "again.trace"])
+    export = ["export", "again.trace", "--format", "scenario", "--out", "again.json"]
+    for line in (export, ["run", STORE, "--history", "clients.jsonl"], ["run", STORE, "--history", "clients.edn"]):
+        place.works(line)
+        place.works(line)
+        file = place / line[-1]
+        file.write_text(file.read_text().replace("1", "2", 1))
+        place.refuses(line, LOST)
+    place.refuses(["run", STORE, "--history", "first.json"], LOST)
+
+
 def scripts_may_write_json_twice(place):
     for _ in range(2):
         place.works(["run", STORE, "--history", "clients.json", "--trace", "trace.json"])
@@ -202,6 +215,6 @@ def a_terminal_is_told_of_compiling(place: Place) -> None:
 
 SIMULATOR = [a_forgotten_name_eats_no_input, scripts_may_write_json_twice, a_folder_and_a_default_name_are_guarded,
              results_and_scripts_are_not_replaced, each_format_replaces_itself_and_no_other_kind,
-             a_script_is_an_input, a_refused_export_leaves_the_old_file,
+             an_edited_scenario_or_history_is_kept, a_script_is_an_input, a_refused_export_leaves_the_old_file,
              a_killed_run_leaves_its_trace_and_the_old_one, messages_show_text, a_terminal_gets_only_our_colours]
 PROGRAMS = [the_log_of_a_program_stays_text, a_terminal_is_told_of_compiling]

@@ -12,7 +12,7 @@ const std::string scenario_keys =
     " (keys: $schema, version, name, about, seed, reseed, until, clients, twins, machines, processes, network, "
     "protocol, clocks, storage, disk_model, sync_when_ready, must_recover, date, randomize, "
     "workload, faults, fast_from, finish_from, "
-    "expect, unconfirmed, schedule, host and extends)";
+    "expect, unconfirmed, schedule, host, checksum and extends)";
 const std::string time_units = " (units: h, min, s, ms, us and ns)";
 
 }  // namespace

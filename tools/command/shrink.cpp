@@ -17,8 +17,8 @@
 #include "tools/fuzz/fuzz_budget.hpp"
 #include "tools/fuzz/shrunk_failure.hpp"
 #include "tools/fuzz/target_of.hpp"
+#include "tools/load/machine_folders.hpp"
 #include "tools/load/machine_inputs.hpp"
-#include "tools/load/save_scenario.hpp"
 #include "tools/load/scenario_warnings.hpp"
 #include "tools/nodes/programs.hpp"
 #include "tools/report/descriptions.hpp"
@@ -124,9 +124,7 @@ int Shrink::run(Console& console) {
   how.host_files = trial->host_files;
   const std::string title = target.title != nullptr ? target.title(scenario) : scenario.protocol.algorithm;
   ShrunkFailure small = shrink_and_explain(scenario, failure, title.empty() ? "the scenario" : title, how);
-  const bool was_shrunk_before = scenario.expect.verdict == small.file.expect.verdict &&
-                                 scenario.expect.properties == small.file.expect.properties;
-  if (was_shrunk_before && !scenario.name.empty()) small.file.name = scenario.name;
+  if (scenario.name.ends_with(" violates " + name_of(small.shrunk.failure))) small.file.name = scenario.name;
   console.show_progress("");
   check_programs(scenario, programs);
   if (const std::string warning = warning_of_second_run(small.shrunk); !warning.empty())
@@ -155,7 +153,7 @@ int Shrink::write(const ShrunkFailure& small, Console& console) const {
     console.out << text;
     return as_expected;
   }
-  if (const auto problem = write_scenario_file(out_, text)) {
+  if (const auto problem = write_file(out_, with_folders_relative_to(text, out_))) {
     complain(*problem, console);
     return bad_input;
   }

@@ -6,11 +6,12 @@
 #include <cctype>
 #include <filesystem>
 #include <fstream>
-#include <nlohmann/json.hpp>
+#include <sstream>
 
 #include "check/history/read/inflate.hpp"
 #include "sim/core/text_file.hpp"
 #include "sim/scenario/json_text.hpp"
+#include "tools/load/checksum.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -43,15 +44,6 @@ constexpr OutputSignature output_signatures[] = {
     {Writes::Log, R"(\[????[0-9].[0-9][0-9][0-9][0-9][0-9][0-9]s\] *)"},
 };
 
-/// Other tools write histories too, so each line must have our fields in our order.
-constexpr const char* lines_of_own_histories[] = {
-    R"({"process": [0-9]*, "type": "*", "f": "*, "value": *, "time": [0-9]*[0-9]})",
-    R"({"process": [0-9]*, "type": "*", "f": "*, "value": *, "time": [0-9]})",
-    "{:process [0-9]*, :type :*, :f :*, :value *, :time [0-9]*[0-9]}",
-    "{:process [0-9]*, :type :*, :f :*, :value *, :time [0-9]}",
-    "INFO  jepsen.util - [0-9]*\t:*\t:*\t*",
-};
-
 std::string first_bytes_of(std::istream&& in, std::size_t most) {
   std::string bytes(most, '\0');
   bytes.resize(static_cast<std::size_t>(in.read(bytes.data(), std::ssize(bytes)).gcount()));
@@ -61,14 +53,6 @@ std::string first_bytes_of(std::istream&& in, std::size_t most) {
 bool matches_signature(std::string text, const char* pattern) {
   std::ranges::replace(text, '\0', '.');
   return fnmatch(pattern, text.c_str(), 0) == 0;
-}
-
-bool has_only_own_history_lines(const std::string& file) {
-  std::ifstream in(file);
-  for (std::string line; std::getline(in, line);)
-    if (std::ranges::none_of(lines_of_own_histories, [&](const char* form) { return matches_signature(line, form); }))
-      return false;
-  return in.eof();
 }
 
 /// The first member of a packed failure is the directory "files", which GNU tar would give an owner's name.
@@ -85,27 +69,17 @@ bool is_own_lcov(const std::string& file) {
   return matches_signature(text, "SF:*\nFN:*\nFNH:*\nend_of_record\n") && !text.contains("\nLF:");
 }
 
-/// `explain` writes a branch with one of its own seeds, and `replay` a schedule in our layout. `export` writes the seed
-/// and the faults, with each value on its own line.
-bool is_own_scenario(const std::string& file) {
-  const std::string text = old_text_of(file).value_or("");
-  const auto parsed = json_text::parse(text);
-  const auto* document = std::get_if<json_text::Document>(&parsed);
-  if (!document || !document->root().is(json_text::JsonType::Object)) return false;
-  const json_text::Value root = document->root();
-  const auto reseeds = root.find("reseed");
-  if (reseeds && matches_signature(std::string(reseeds->text()), R"(*"seed": 700[0-9]}*)")) return true;
-  if (root.find("schedule") && json_text::pretty(root) == text) return true;
-  using Json = nlohmann::ordered_json;
-  const auto exported = Json::parse(text, nullptr, /*allow_exceptions=*/false);
-  return exported.contains("seed") && exported.contains("faults") && exported.dump(2) + '\n' == text;
+bool file_has_checksum(const std::string& file, Writes kind) {
+  std::ostringstream text;
+  text << std::ifstream(file, std::ios::binary).rdbuf();
+  return has_checksum(text.view(), kind);
 }
 
 }  // namespace
 
 bool is_own_output(const std::string& file, Writes kind) {
-  if (kind == Writes::Scenario) return is_own_scenario(file) && !is_file_of_saved_failure(file);
-  if (kind == Writes::History) return is_own_output(file, Writes::HistorySvg) || has_only_own_history_lines(file);
+  if (kind == Writes::Scenario) return file_has_checksum(file, kind) && !is_file_of_saved_failure(file);
+  if (kind == Writes::History) return is_own_output(file, Writes::HistorySvg) || file_has_checksum(file, kind);
   if (kind == Writes::Archive) return is_packed_failure(file);
   if (kind == Writes::Coverage && is_own_lcov(file)) return true;
   const std::string beginning = first_bytes_of(std::ifstream(file, std::ios::binary), bytes_that_identify);

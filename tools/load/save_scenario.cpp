@@ -7,6 +7,7 @@
 #include "sim/core/output_file.hpp"
 #include "sim/core/safe_text.hpp"
 #include "sim/scenario/version.hpp"
+#include "tools/load/checksum.hpp"
 #include "tools/load/file_kind.hpp"
 #include "tools/load/machine_folders.hpp"
 #include "tools/load/output_guard.hpp"
@@ -63,7 +64,7 @@ EarlyFolder::~EarlyFolder() {
 }
 
 std::optional<std::string> write_scenario_file(const std::string& file, const std::string& scenario) {
-  return write_file(file, with_folders_relative_to(scenario, file));
+  return write_file(file, with_checksum(with_folders_relative_to(scenario, file), Writes::Scenario));
 }
 
 }  // namespace faultline::tools

@@ -5,6 +5,7 @@
 #include "check/history/explain.hpp"
 #include "check/history/formats.hpp"
 #include "check/history/workloads/workloads.hpp"
+#include "tools/load/checksum.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {
@@ -29,7 +30,7 @@ std::optional<std::string> write_history_file(const std::optional<ClientHistory>
   std::string text;
   try {
     text = is_picture(path) ? to_svg(*history, *model, linearizable(*history, *model, {}))
-                            : write_history(*history, *history::guess_format("", path));
+                            : with_checksum(write_history(*history, *history::guess_format("", path)), Writes::History);
   } catch (const std::invalid_argument& unfit) {  // the history has keys, and the format has no place for them
     return path + " cannot be written: " + unfit.what();
   }

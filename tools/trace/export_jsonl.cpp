@@ -104,6 +104,7 @@ std::optional<std::string> export_scenario(const Trace& trace, std::ostream& out
   Json plan = parsed(resolved_plan(trace));
   if (!scenario.is_object()) return "The trace contains no readable scenario: expected a JSON object in its header.";
   if (!plan.is_array()) return "The trace contains no readable fault plan: expected a JSON array.";
+  scenario.erase("checksum");  // it is that of the earlier file
   scenario["seed"] = trace.header.seed;
   scenario["faults"] = std::move(plan);
   out << scenario.dump(2) << '\n';
