@@ -26,6 +26,7 @@ void machines_module(Modules& modules) {
     mask_quoted_secrets(scenario);
   });
   find_in_env_files = compose::read_from_env_files;
+  values_in_private_files = compose::read_private_files;
   modules.summary_sections.push_back(print_machines);
   modules.exporters["history"] = export_history;
   modules.exporters["pcap"] = export_pcap;

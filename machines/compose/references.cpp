@@ -1,13 +1,15 @@
 #include "machines/compose/references.hpp"
 
+#include <boost/algorithm/string/trim.hpp>
 #include <charconv>
 #include <cstdlib>
 #include <filesystem>
 
 #include "machines/compose/project.hpp"
 #include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/secret_filter.hpp"
+#include "sim/scenario/machines.hpp"
 #include "sim/scenario/shell_variables.hpp"
+#include "tools/load/file_kind.hpp"
 
 namespace faultline::tools::compose {
 namespace {
@@ -174,6 +176,24 @@ std::optional<std::string> read_from_env_files(const std::string& name, std::str
   const std::string key = here + '\n' + std::string(files);
   const Variables& variables = variables_in_files(sources.files, key, outer);
   return variables.contains(name) ? std::optional(variables.at(name)) : std::nullopt;
+}
+
+NamedValues read_private_files(const Scenario& scenario) {
+  NamedValues values;
+  const Lookup of_shell = [](const std::string& name) { return find_variable(name, "", nullptr); };
+  const std::vector<PlacedMachine> all = placed_machines(scenario);
+  for (const PlacedMachine& machine : all) {
+    const MachineGroup& group = *machine.group;
+    if (machine.index != 0 || group.here.empty()) continue;
+    for (const auto& [name, value] : variables_in_files({{group.here + "/.env"}}, group.here + '\n', of_shell))
+      if (is_name_of_credential(name) || (value.contains("://") && value.contains('@'))) values.emplace(name, value);
+    for (const auto& [path, file] : group.files) {
+      if (!path.starts_with("/run/secrets/") || file.from.empty() || !first_reference_in(file.from).empty()) continue;
+      const auto text = old_text_of(path_from_here(fill_placeholders(file.from, machine, all), group));
+      values.emplace(path, boost::trim_copy(text.value_or("")));
+    }
+  }
+  return values;
 }
 
 }  // namespace faultline::tools::compose

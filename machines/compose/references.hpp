@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "machines/compose/tree.hpp"
+#include "sim/scenario/secret_filter.hpp"
 
 namespace faultline::tools::compose {
 
@@ -50,5 +51,8 @@ class References {
 /// Implements find_in_env_files. `files` is a list such as "a.env, raw b.env, USER=app".
 std::optional<std::string> read_from_env_files(const std::string& name, std::string_view files,
                                                const std::string& here);
+
+/// Implements values_in_private_files.
+NamedValues read_private_files(const Scenario&);
 
 }  // namespace faultline::tools::compose

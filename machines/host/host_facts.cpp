@@ -99,8 +99,11 @@ std::vector<std::string> variables_of_shell_in(const Scenario& scenario) {
 void add_variables_of_shell(Scenario& scenario) {
   for (const std::string& source : variables_of_shell_in(scenario)) {
     const auto value = find_variable(source, scenario.host.directory, nullptr);
-    const bool is_withheld = value && is_secret(name_of_variable(source), *value);
-    scenario.host.variables[source] = is_withheld ? withheld_variable : hash_of_variable(source, scenario.host);
+    const std::string name = name_of_variable(source);
+    std::string hash = hash_of_variable(source, scenario.host);
+    // Two digits show most changes of a value, and confirm no guess of it.
+    if (value && is_secret(name, *value)) hash = is_name_of_credential(name) ? withheld_variable : hash.substr(0, 2);
+    scenario.host.variables[source] = hash;
   }
 }
 
@@ -138,7 +141,7 @@ HostChanges changes_since(const HostFacts& saved) {
   }
   for (const auto& [name, hash] : saved.variables)
     if (hash == withheld_variable ? !find_variable(name, saved.directory, nullptr)
-                                  : hash_of_variable(name, saved) != hash)
+                                  : !hash_of_variable(name, saved).starts_with(hash))
       changes.changed_variables.push_back(name);
   return changes;
 }

@@ -20,7 +20,7 @@ std::vector<std::string> variables_of_shell_in(const Scenario&);
 void add_variables_of_shell(Scenario&);
 /// Masks what a failure of an earlier release quotes from its logs, so that its triggers match the masked lines.
 void mask_quoted_secrets(Scenario&);
-/// Replaces the hash of a secret, which would confirm a guess, and all hashes in a pack. It matches any value.
+/// Replaces the hash of a credential, which would confirm a guess, and all hashes in a pack. It matches any value.
 inline constexpr std::string_view withheld_variable = "set";
 
 /// How this computer differs today from the one on which a run was saved.

@@ -48,6 +48,7 @@ class PrivateFiles {
       for (const nodes::MachineSetup::File& file : setup.files)
         if (is_at_or_below(file.path, "/run/secrets")) mounted_secrets_.insert(canonical_or_empty(file.from));
     }
+    projects_.erase(home_);
     for (const auto& [name, file] : run.programs) add_program(file);
     for (const std::string& file : files_of_machine_programs(scenario))
       if ((HostView().mode(file) & S_IXUSR) != 0) add_program(file);

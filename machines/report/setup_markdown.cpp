@@ -13,7 +13,7 @@
 #include "machines/runtime/machine_setup.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/project_paths.hpp"
-#include "sim/scenario/secret_filter.hpp"
+#include "sim/scenario/shell_variables.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/explain/failing_line.hpp"
 #include "tools/explain/maintainer_report.hpp"
@@ -93,7 +93,9 @@ std::string section_on_versions(const Run& run) {
 
 std::string section_on_settings(const Run& run) {
   std::string text = "## Settings\n\n";
-  const SecretFilter secrets(run.scenario);
+  const auto shown = [](const std::string& written, const std::string& filled) {
+    return first_reference_in(written).empty() ? filled : written;
+  };
   auto groups = nlohmann::ordered_json::parse(to_json(run.scenario)).at("machines");
   for (const PlacedMachine& machine : placed_machines(run.scenario)) {
     std::vector<std::string> lines;
@@ -106,16 +108,20 @@ std::string section_on_settings(const Run& run) {
       if (written.empty()) continue;
       const nodes::Command command = command_of_machine(run.scenario, machine.process, written);
       std::string line;
-      for (const std::string& variable : command.environment)
-        if (machine.group->environment.contains(variable.substr(0, variable.find('='))))
-          line += quoted(secrets.masked(variable)) + " ";
-      for (const std::string& word : command.arguments) line += quoted(secrets.masked(word)) + " ";
+      for (const std::string& variable : command.environment) {
+        const auto own = machine.group->environment.find(variable.substr(0, variable.find('=')));
+        if (own != machine.group->environment.end())
+          line += quoted(shown(own->first + "=" + own->second, variable)) + " ";
+      }
+      for (std::size_t i = 0; i < written.size(); ++i) line += quoted(shown(written[i], command.arguments.at(i))) + " ";
       lines.push_back(line.substr(0, line.size() - 1));
     }
     for (const nodes::MachineSetup::File& file : setup_of_machine(run.scenario, machine.process).files)
       if (machine.group->files.contains(file.path))
         lines.push_back(fmt::format("# {}{}", file.path,
-                                    file.from.empty() ? ":\n" + secrets.masked(file.text) : " is " + file.from));
+                                    file.from.empty()
+                                        ? ":\n" + shown(machine.group->files.at(file.path).text, file.text)
+                                        : " is " + file.from));
     text += fmt::format("Host `{}`:\n\n{}", machine.name, code_block(lines));
   }
   return boost::replace_all_copy(text, here_on_machines, ".");

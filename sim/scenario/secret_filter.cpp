@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <ranges>
 
 #include "sim/scenario/request_text.hpp"
 #include "sim/scenario/scenario.hpp"
@@ -21,15 +22,6 @@ bool consists_of(std::string_view text, std::initializer_list<std::string_view> 
   return std::ranges::all_of(text, [&](char c) {
     return std::ranges::any_of(alphabets, [&](std::string_view alphabet) { return alphabet.contains(c); });
   });
-}
-
-bool is_name_of_credential(std::string_view name) {
-  std::string upper(name);
-  for (char& c : upper)
-    if (secret_small_letters.contains(c)) c = static_cast<char>(c - 'a' + 'A');
-  constexpr std::array endings{"PASS", "PWD", "TOKEN", "KEY", "PIN", "CREDENTIALS"};
-  return upper.contains("PASSW") || upper.contains("SECRET") ||
-         std::ranges::any_of(endings, [&](const char* ending) { return upper.ends_with(ending); });
 }
 
 /// Base64 can begin with a slash too, but hardly with a directory in lower case.
@@ -118,7 +110,28 @@ SpeltSecret spelling_of_secret(std::string_view secret, std::string_view text) {
   return done;
 }
 
+/// A packet may contain only the end of a secret.
+void star_ends_of_secret(std::string_view secret, std::string& bytes) {
+  if (secret.size() <= shortest_secret) return;
+  const std::string_view end = secret.substr(secret.size() - shortest_secret);
+  for (std::size_t at = bytes.find(end); at != std::string::npos; at = bytes.find(end, at + 1)) {
+    const auto before = std::string_view(bytes).substr(0, at + end.size()) | std::views::reverse;
+    const std::size_t size = std::ranges::mismatch(before, secret | std::views::reverse).in1 - before.begin();
+    if (is_secret("", secret.substr(secret.size() - size))) bytes.replace(at + end.size() - size, size, size, '*');
+  }
+}
+
 }  // namespace
+
+bool is_name_of_credential(std::string_view name) {
+  std::string words = "_" + std::string(name) + "_";
+  for (char& c : words)
+    if (secret_small_letters.contains(c)) c = static_cast<char>(c - 'a' + 'A');
+  constexpr std::array anywhere{"PASSW", "SECRET", "_PASS_", "_PW_"};
+  constexpr std::array endings{"PASS_", "PWD_", "TOKEN_", "KEY_", "PIN_", "CREDENTIALS_", "_AUTH_", "_SALT_"};
+  return std::ranges::any_of(anywhere, [&](const char* part) { return words.contains(part); }) ||
+         std::ranges::any_of(endings, [&](const char* ending) { return words.ends_with(ending); });
+}
 
 bool is_secret(std::string_view name, std::string_view value) {
   if (is_value_of_path(value)) return false;
@@ -133,13 +146,16 @@ SecretFilter::SecretFilter(const Scenario& scenario) {
     settings += group.name + '\n';
     for (const std::string& text : texts_with_placeholders(group)) settings += text + '\n';
   }
-  for (const auto& [source, value] : variables_of_machines(scenario)) {
-    if (!value || is_value_of_path(*value)) continue;
-    const std::string name = name_of_variable(source);
-    std::vector<std::string_view> secrets = secret_parts_of(*value);
-    if (is_secret(name, *value)) secrets.emplace_back(*value);
-    for (const std::string_view secret : secrets)
-      if (!settings.contains(secret)) add(secret, name);
+  NamedValues values;
+  for (const auto& [source, value] : variables_of_machines(scenario))
+    if (value) values.emplace(name_of_variable(source), *value);
+  if (values_in_private_files != nullptr) values.merge(values_in_private_files(scenario));
+  for (const auto& [name, value] : values) {
+    if (is_value_of_path(value)) continue;
+    if (is_secret(name, value) && !settings.contains(value)) add(value, name);
+    const std::vector<std::string_view> parts = secret_parts_of(value);
+    for (std::size_t i = 0; i < parts.size(); ++i)  // rules over output must still tell the parts apart
+      if (!settings.contains(parts[i])) add(parts[i], i == 0 ? name : name + " part " + std::to_string(i + 1));
   }
 }
 
@@ -166,7 +182,10 @@ std::optional<SecretFilter::Match> SecretFilter::longest_match_at(std::string_vi
       if (matched < shortest_credential || (longest && longest->size >= size)) continue;
       const std::string_view after = text.substr(at + size);
       const bool is_whole = matched == secret.bytes.size();
-      const bool is_cut = after.starts_with("...") || after.starts_with("\"...") || (may_end_inside && after.empty());
+      const std::string_view start = std::string_view(secret.bytes).substr(0, matched);
+      const bool is_cut = after.empty()
+                              ? may_end_inside && is_secret(secret.name, start)
+                              : (after.starts_with("...") || after.starts_with("\"...")) && is_secret("", start);
       const bool is_other_number =
           consists_of(secret.bytes, {secret_digits}) && (!is_whole || is_digit_at(at - 1) || is_digit_at(at + size));
       if ((is_whole || is_cut) && !is_other_number) longest = Match{at, size, &secret};
@@ -200,6 +219,7 @@ std::string SecretFilter::masked(std::string_view text) const {
 std::string SecretFilter::starred(std::string_view bytes) const {
   std::string out(bytes);
   for (const Match& match : matches_in(bytes, true)) out.replace(match.at, match.size, match.size, '*');
+  for (const Secret& secret : by_first_byte_ | std::views::join) star_ends_of_secret(secret.bytes, out);
   return out;
 }
 
