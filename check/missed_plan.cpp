@@ -4,6 +4,7 @@
 #include <spdlog/fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 
 #include "check/expected.hpp"
@@ -39,14 +40,14 @@ bool is_optional_crash(const Fault& fault) {
 }
 
 std::vector<std::string> describe_misses_of_run(const Scenario& scenario, const JudgedRun& run) {
-  std::vector<std::string> misses;
+  std::vector<std::string> misses = describe_toothless_rules(scenario);
   for (const auto& [role, machines] : run.facts.roles)
     if (std::ranges::all_of(machines, [](const auto& machine) { return machine.second.empty(); }))
       misses.push_back(text_of_vacant_role(role));
   std::vector<bool> has_begun;
   std::set<std::string> actions;
   for (std::size_t line = 0; line < run.faults.size(); ++line) {
-    has_begun.push_back(run.faults[line].began);
+    has_begun.push_back(has_fault_begun(scenario.faults.at(line), run.faults[line]));
     const auto* const action = std::get_if<ActionFault>(&scenario.faults.at(line).what);
     if (action != nullptr && has_begun.back()) actions.insert(action->action);
   }
@@ -62,7 +63,7 @@ std::vector<std::string> describe_misses_of_run(const Scenario& scenario, const 
 
 void require_plan_to_happen(const Scenario& scenario, JudgedRun& run) {
   const bool is_complete = run.ended == EndReason::Until || run.ended == EndReason::Quiescent;
-  if (!is_complete || verdict(run.findings) != Verdict::Ok) return;
+  if (!is_complete || verdict(run.findings) == Verdict::Violated) return;
   std::vector<std::string> misses = describe_misses_of_run(scenario, run);
   if (misses.empty() || is_generated_or_failure(scenario)) return;
   run.findings.push_back({.port = "Scenario",
@@ -73,13 +74,17 @@ void require_plan_to_happen(const Scenario& scenario, JudgedRun& run) {
                           .text = join_misses(std::move(misses))});
 }
 
-/// The names are a part of the file format, because every release has written them.
+/// The name is a part of the file format, because every release has given it to generated scenarios.
 bool is_generated_or_failure(const Scenario& s) {
-  if (expects_violation(s.expect) || s.unconfirmed || !s.schedule.events.empty() || !s.host.files.empty()) return true;
-  if (s.name.starts_with(s.protocol.algorithm + ", seed ") || s.name.ends_with(" is inconclusive")) return true;
-  constexpr std::string_view before_property = " violates ";
-  const std::size_t at = s.name.find(before_property);
-  return at != s.name.npos && std::isupper(static_cast<unsigned char>(s.name[at + before_property.size()])) != 0;
+  return expects_violation(s.expect) || s.unconfirmed || !s.schedule.events.empty() || !s.host.files.empty() ||
+         s.name.starts_with(s.protocol.algorithm + ", seed ");
+}
+
+bool has_fault_begun(const Fault& fault, const FaultReport& report) {
+  const bool needs_match = std::holds_alternative<DropFault>(fault.what) ||
+                           std::holds_alternative<HoldFault>(fault.what) ||
+                           std::holds_alternative<BuggifyFault>(fault.what);
+  return report.began && (!needs_match || report.effects > 0);
 }
 
 std::vector<std::size_t> find_missed_faults(const std::vector<Fault>& plan, const std::vector<bool>& has_begun) {
@@ -96,7 +101,30 @@ std::vector<std::size_t> find_missed_faults(const std::vector<Fault>& plan, cons
   return missed;
 }
 
+/// Logs often have brackets, dots and " | ", so these alone do not count.
+bool looks_like_regular_expression(std::string_view text) {
+  constexpr std::array signs{".*",  ".+",  "(?",  "\\d", "\\s",  "\\S",  "\\w",
+                             "\\b", "\\.", "\\[", "\\(", "0-9]", "a-z]", "A-Z]"};
+  for (std::size_t i = 1; i + 1 < text.size(); ++i)
+    if (text[i] == '|' && text[i - 1] != ' ' && text[i + 1] != ' ') return true;
+  const auto lower = [&](std::size_t i) { return std::tolower(static_cast<unsigned char>(text[i])); };
+  for (std::size_t i = 0; i + 3 < text.size(); ++i)  // such as [Pp]
+    if (text[i] == '[' && text[i + 3] == ']' && text[i + 1] != text[i + 2] && lower(i + 1) == lower(i + 2)) return true;
+  return text.starts_with('^') || text.ends_with('$') ||
+         std::ranges::any_of(signs, [&](const char* sign) { return text.contains(sign); });
+}
+
+std::vector<std::string> describe_toothless_rules(const Scenario& scenario) {
+  std::vector<std::string> misses;
+  for (const MachineGroup& group : scenario.machines)
+    for (const std::string& text : group.forbidden)
+      if (looks_like_regular_expression(text))
+        misses.push_back(fmt::format(R"("forbid" matches "{}" literally (list plain strings instead))", text));
+  return misses;
+}
+
 std::string why_never_began(const FaultReport& report) {
+  if (report.began) return "nothing matched it (" + report.what + ": 0)";
   if (report.when.is_missed()) return "its event " + how_often_it_came(report.when);
   if (report.fault.contains(R"("within_bound")"))
     return "it would have exceeded down_at_once, or no process matched its target, or the run had ended";

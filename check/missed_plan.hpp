@@ -11,7 +11,7 @@ namespace faultline {
 /// The property that exists only in such a run.
 inline constexpr std::string_view check_of_plan = "HAPPENED";
 
-/// If the run would be ok although something never happened, adds an inconclusive finding that names it. The run needs
+/// If something never happened and nothing is violated, adds an inconclusive finding that names it. The run needs
 /// JudgedRunOptions::plan.
 void require_plan_to_happen(const Scenario&, JudgedRun&);
 
@@ -19,9 +19,16 @@ void require_plan_to_happen(const Scenario&, JudgedRun&);
 /// beginning.
 bool is_generated_or_failure(const Scenario&);
 
+/// A fault that selects messages or a branch begins with its first match.
+bool has_fault_begun(const Fault&, const FaultReport&);
+
 /// The lines of the plan that have not begun. Of a fault that repeats at equal intervals, as with "every", one
 /// repetition is enough, and only the first line is returned.
 std::vector<std::size_t> find_missed_faults(const std::vector<Fault>& plan, const std::vector<bool>& has_begun);
+
+bool looks_like_regular_expression(std::string_view);
+/// A sentence for each forbidden string that was probably meant as one, and so can never match.
+std::vector<std::string> describe_toothless_rules(const Scenario&);
 
 std::string why_never_began(const FaultReport&);
 /// "never occurred", or "occurred only 2 of 3 times".

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "check/missed_plan.hpp"
 #include "faults/target.hpp"
 
 namespace faultline {
@@ -79,7 +80,7 @@ TriedByRun tried_by(const Scenario& scenario, std::span<const Fault> own, const 
     }
     const auto own_line = static_cast<std::size_t>(mine - own.begin());
     tried.own_lines[own_line] = had_effect;
-    tried.own_begun[own_line] = line < run.faults.size() && run.faults[line].began;
+    tried.own_begun[own_line] = line < run.faults.size() && has_fault_begun(fault, run.faults[line]);
   }
   return tried;
 }

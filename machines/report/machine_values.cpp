@@ -9,7 +9,7 @@ namespace faultline::tools {
 
 std::string why_machines_lack(const Scenario& scenario, const std::string& name) {
   constexpr std::array of_packets_and_faults{"messages", "between_regions", "work_between_regions", "lost",
-                                             "traffic",  "skipped_faults",  "idle_faults"};
+                                             "traffic",  "skipped_faults",  "idle_faults",          "never_happened"};
   constexpr std::array of_history{"latency_p50", "latency_p99", "latency_max", "outage",  "downtime",
                                   "succeeded",   "failed",      "refused",     "unknown", "open"};
   if (scenario.machines.empty() || std::ranges::contains(of_packets_and_faults, name)) return "";

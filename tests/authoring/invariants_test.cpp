@@ -102,13 +102,13 @@ TEST_CASE("a buggify fault applies only to its branch, its target and its time")
     return simulate_scenario(two_candidates({R"(faults=[{"at": 0, "fault": "buggify", )" + fields + "}]"})).verdict;
   };
   CHECK(verdict_with(R"("branch": "vote again", "target": [1, 2])") == Verdict::Violated);
-  CHECK(verdict_with(R"("branch": "vote again", "target": [1, 2], "for": "50ms")") == Verdict::Ok);
+  CHECK(verdict_with(R"("branch": "vote again", "target": [1, 2], "for": "50ms")") == Verdict::Inconclusive);
   CHECK(verdict_with(R"("branch": "vote again", "target": 2)") == Verdict::Ok);
   CHECK_THROWS_WITH(verdict_with(R"("branch": "vote agin", "target": [1, 2])"),
                     Contains("did you mean \"vote again\""));
   Scenario another = two_candidates({"faults=[]"});
   another.faults.push_back({{}, {}, BuggifyFault{std::vector{p1, p2}, "another"}});
-  CHECK(simulate_scenario(another).verdict == Verdict::Ok);
+  CHECK(simulate_scenario(another).verdict == Verdict::Inconclusive);
 }
 
 TEST_CASE("Raft's invariants run on request") {

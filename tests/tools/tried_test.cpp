@@ -61,7 +61,7 @@ TEST_CASE("a campaign counts the runs of each mark, kind of message and fault", 
 
 TEST_CASE("\"no failure\" comes with what no run has done", "[marks]") {
   const Ran ran = fuzz_marked({"--jobs", "1"});
-  CHECK(ran.code == 0);
+  CHECK(ran.code == 3);
   const std::string text = std::regex_replace(ran.out, std::regex("\\s+"), " ");
   CHECK_THAT(text, Contains("tried 3 of 7 assertions, ") && Contains("1 of 2 scenario faults"));
   CHECK_THAT(text, Contains("never true sometimes \"the system is huge\" (marked_broadcast.hpp:"));
@@ -69,15 +69,17 @@ TEST_CASE("\"no failure\" comes with what no run has done", "[marks]") {
   CHECK_THAT(text, Contains("never reached always \"a rare message comes late\""));
   CHECK_THAT(text, Contains("never sent MarkedBroadcast::Rare") && Contains("no effect /faults/1: "));
   CHECK_THAT(text.substr(text.find("never planned")), Contains(" lie") && !Contains("pause") && !Contains("heal"));
-  CHECK_THAT(text, !Contains("/faults/0") && !Contains("another process") && Catch::EndsWith("no failure "));
+  CHECK_THAT(text, !Contains("/faults/0") && !Contains("another process") && Contains("fault 1 (drop) never began"));
+  CHECK_THAT(fuzz_marked({"--jobs", "1", "--set", "faults=[]"}).out,
+             Contains("never reached") && Catch::EndsWith("no failure\n"));
 }
 
 TEST_CASE("a campaign for marks that the protocol does not have proves nothing", "[marks]") {
-  CHECK(fuzz_marked({"--jobs", "1", "--property", "ALWAYS"}).code == 0);
+  CHECK(fuzz_marked({"--jobs", "1", "--set", "faults=[]", "--property", "ALWAYS"}).code == 0);
   const Ran absent = call("fuzz BasicBroadcast --runs 5 --jobs 1 --property ALWAYS");
   CHECK(absent.code == 3);
   CHECK_THAT(absent.err, Contains("has no assertion `always`"));
-  CHECK(fuzz_marked({"--jobs", "1", "--property", "UNREACHABLE"}).code == 0);
+  CHECK(fuzz_marked({"--jobs", "1", "--set", "faults=[]", "--property", "UNREACHABLE"}).code == 0);
   CHECK(call("fuzz BasicBroadcast --runs 5 --jobs 1 --property UNREACHABLE").code == 3);
 }
 

@@ -32,7 +32,7 @@ const std::set<std::string> other_results{"failed", "refused", "unknown", "open"
 /// These count what happened, and less happens in a dead system.
 const std::set<std::string> counts_of_events{"leaderships",    "messages",    "between_regions", "work_between_regions",
                                              "lost",           "traffic",     "indications",     "wrong_suspicions",
-                                             "skipped_faults", "idle_faults", "longest_queue"};
+                                             "skipped_faults", "idle_faults", "longest_queue",   "never_happened"};
 
 /// A scenario whose first fault is tried with several lengths. The last length is more than the rest of the run.
 struct WorseningScenario {

@@ -17,7 +17,7 @@ bool model_allows_actions(const FuzzTarget& target) {
 }
 
 std::vector<std::string> describe_misses_of_campaign(const FuzzTarget& target, const FuzzReport& report) {
-  std::vector<std::string> misses;
+  std::vector<std::string> misses = describe_toothless_rules(*target.scenario);
   for (const auto& [role, runs] : report.roles)
     if (runs == 0) misses.push_back(text_of_vacant_role(role));
   const std::vector<Fault>& plan = target.scenario->faults;
@@ -32,7 +32,7 @@ std::vector<std::string> describe_misses_of_campaign(const FuzzTarget& target, c
 }  // namespace
 
 void note_what_campaign_missed(const FuzzTarget& target, FuzzReport& report) {
-  if (!report.bugs.empty() || !report.known.empty() || report.tried.runs == 0) return;
+  if (!report.bugs.empty() || report.tried.runs == 0) return;
   std::vector<std::string> misses;
   if (!report.missed_servers.empty()) misses.push_back(report.missed_servers);
   const bool has_own_rule = describe_target(target).why_missed != nullptr;

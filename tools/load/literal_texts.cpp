@@ -5,6 +5,7 @@
 #include <cctype>
 #include <set>
 
+#include "check/missed_plan.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machine_text.hpp"
 #include "tools/command_line/problems.hpp"
@@ -43,19 +44,6 @@ std::string warning_of_variable(const std::string& name, const MachineGroup& gro
   return "warning: no shell expands $" + name + " for " + group.name +
          ", so its programs get the literal text. Write {env " + name +
          "} for your shell's variable, or use sh -c for the machine's";
-}
-
-/// Logs often have brackets, dots and " | ", so these alone do not count.
-bool looks_like_regular_expression(std::string_view text) {
-  constexpr std::array signs{".*",  ".+",  "(?",  "\\d", "\\s",  "\\S",  "\\w",
-                             "\\b", "\\.", "\\[", "\\(", "0-9]", "a-z]", "A-Z]"};
-  for (std::size_t i = 1; i + 1 < text.size(); ++i)
-    if (text[i] == '|' && text[i - 1] != ' ' && text[i + 1] != ' ') return true;
-  const auto lower = [&](std::size_t i) { return std::tolower(static_cast<unsigned char>(text[i])); };
-  for (std::size_t i = 0; i + 3 < text.size(); ++i)  // such as [Pp]
-    if (text[i] == '[' && text[i + 3] == ']' && text[i + 1] != text[i + 2] && lower(i + 1) == lower(i + 2)) return true;
-  return text.starts_with('^') || text.ends_with('$') ||
-         std::ranges::any_of(signs, [&](const char* sign) { return text.contains(sign); });
 }
 
 std::vector<std::string> warnings_of_expressions(const MachineGroup& group) {

@@ -170,6 +170,9 @@ std::vector<RunValue> values_of(const RunResult& run, const std::vector<std::str
       {"idle_faults", "", as_value(m.idle_faults.size()), "Faults that began, but changed nothing."},
       {"longest_queue", "", run.longest_queue ? as_value(run.longest_queue->events) : no_value,
        "The most messages, timers and requests that waited at one process, because it was busy or paused."},
+      {"never_happened", "",
+       static_cast<double>(std::ranges::count(run.findings, Reason::NeverHappened, &Finding::reason)),
+       "1 if the run is inconclusive because a fault, role or action never took effect, and else 0."},
   };
   for (const std::string& name : messages) values.push_back(value_on_request(run, m, name));
   return values;

@@ -22,13 +22,14 @@ bool has_crashed_worker(const SweepRow& row) {
 
 void SweepTally::add(const SweepRow& row) {
   static const std::size_t skipped = place_of_run_value("skipped_faults"), idle = place_of_run_value("idle_faults");
+  static const std::size_t missed = place_of_run_value("never_happened");
   ++verdicts[row.verdict];
   ok_but_unexpected += row.verdict == "ok" && !row.expected;
   with_skipped_fault += row.values.at(skipped) > 0;
   with_idle_fault += row.values.at(idle) > 0;
   has_gone_wrong = has_gone_wrong || row.went_wrong();
   const bool is_open = row.verdict == "inconclusive" && !row.expected;
-  if (is_open && (!row.missed.empty() || row.values.at(skipped) > 0)) has_missed_plan = true;
+  if (is_open && (row.values.at(missed) > 0 || row.values.at(skipped) > 0)) has_missed_plan = true;
 }
 
 void SweepResults::add(SweepRow row) {
