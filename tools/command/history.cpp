@@ -16,6 +16,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/load/history_file.hpp"
 #include "tools/report/history_report.hpp"
 #include "tools/report/json_version.hpp"
@@ -311,17 +312,20 @@ class HistoryCheck final : public Command {
                    "Limit the search to this many steps per file. Default: 200000000");
     options.option("--timeout", Argument::time(), arguments_.timeout,
                    "Limit the search to this time per file, such as 10s. Default: no limit");
+    add_time_limit_option(options, time_);
     add_json_flag(options, arguments_.json);
   }
 
   int run(Console& console) override {
     require(!arguments_.files.empty(), "history check needs at least one FILE");
+    const TimeLimit limit(time_);
     return check_histories(arguments_, console);
   }
 
   static int check_histories(const HistoryArguments& arguments, Console& console);
 
   HistoryArguments arguments_;
+  std::optional<Duration> time_;
 };
 
 int HistoryCheck::check_histories(const HistoryArguments& arguments, Console& console) {
