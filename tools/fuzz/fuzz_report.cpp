@@ -151,6 +151,7 @@ void print_campaign(const FinishedCampaign& campaign, const Console& console) {
   if (campaign.kept.size() > 1) print_groups_of_failures(campaign, console);
   if (!campaign.kept.empty())
     console.out << console.paint(Style::Bad, counted(campaign.kept.size(), "failure")) << '\n';
+  else if (report.runs == 0 || campaign.has_error) console.out << console.paint(Style::Doubt, "no verdict") << '\n';
   else if (without_verdict == 0 && (!report.open.empty() || !report.gaps.empty()))
     console.out << console.paint(Style::Doubt, no_failure + ", but see the warnings") << left << '\n';
   else if (without_verdict == 0) console.out << console.paint(Style::Good, no_failure) << left << '\n';

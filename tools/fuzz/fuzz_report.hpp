@@ -31,6 +31,7 @@ struct FinishedCampaign {
   double baseline_seconds = 0;  ///< the part of `shrinking_seconds` that prepared regression tests
   bool only_searches = false;
   bool keeps_going = false;  ///< a failure does not end it, so its coverage means something
+  bool has_error = false;    ///< that has ended it
 
   const TargetDescription& system() const { return *description; }
 };

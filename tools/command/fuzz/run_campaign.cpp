@@ -77,7 +77,7 @@ class FuzzRun {
  private:
   void print_results_so_far() {
     FuzzReport& report = campaign_.report;
-    report.interrupted = true;
+    report.interrupted = campaign_.has_error = true;
     campaign_.only_searches = campaign_.only_searches || campaign_.kept.empty();
     for (std::size_t i = campaign_.kept.size(); i < drafts_.size(); ++i) {
       const Bug& bug = report.bugs[i];
@@ -223,6 +223,7 @@ class FuzzRun {
     while (drafts_.size() < all.bugs.size()) {
       const Bug& bug = all.bugs[drafts_.size()];
       Scenario found = with_signature(target_.make(bug.recipe), bug.failure);
+      found.about = readable(bug.failure.text);
       if (description_.uses_host_processes) found = with_host(found, bug.host_files);
       SavedScenario& draft = drafts_.emplace_back(save(bug, found, ""));
       if (draft.problem) continue;
