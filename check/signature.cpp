@@ -1,6 +1,7 @@
 #include "check/signature.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <sstream>
 
 #include "check/module_place.hpp"
@@ -25,12 +26,13 @@ std::string_view first_quote_in(std::string_view text) {
   return text_between(text.substr(0, text.rfind('"')), "after it wrote \"", "\" and later \"");
 }
 
-/// Such as "KeyError". Empty if the line names no type, or only one that every error has.
-std::string exception_type_in(std::string_view line) {
-  std::istringstream words{std::string(line)};
-  for (std::string word; words >> word;) {
-    if (word.ends_with(':')) word.pop_back();
-    if (word != "Error" && word != "Exception" && (word.ends_with("Error") || word.ends_with("Exception"))) return word;
+/// The line from a type such as "KeyError" on. Empty if it names no type, or only one that every error has.
+std::string_view from_exception_type(std::string_view line) {
+  for (const auto part : line | std::views::split(' ')) {
+    std::string_view word(part);
+    if (word.ends_with(':')) word.remove_suffix(1);
+    if (word != "Error" && word != "Exception" && (word.ends_with("Error") || word.ends_with("Exception")))
+      return {word.begin(), line.end()};
   }
   return {};
 }
@@ -87,8 +89,13 @@ std::string cause_of_end(std::string_view text, std::string_view frames) {
                                            text_between(text, "Assertion failed: ", " (")})  // musl
     if (!assertion.empty()) return "assert " + std::string(assertion);
   const std::string_view quote = first_quote_in(text);
-  std::string type = exception_type_in(quote);
-  if (!type.empty() && !type.contains("Assertion")) return type;
+  const std::string_view exception = from_exception_type(quote);
+  const std::string_view type = exception.substr(0, exception.find_first_of(": "));
+  if (!type.empty() && !type.contains("Assertion")) {  // what its message quotes is data
+    const std::string_view message = exception.substr(std::min(type.size() + 1, exception.size()));
+    const std::string words = lasting_words(message.substr(0, message.find_first_of("'\"")));
+    return std::string(type) + (words.empty() ? "" : ": " + words);
+  }
   const std::string_view statement = text_between(frames, "    assert ", "  File ");  // Python
   return statement.empty() ? lasting_words(quote) : "assert " + std::string(statement);
 }

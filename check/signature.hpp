@@ -28,7 +28,7 @@ bool is_signature_of(std::string_view signature, const Finding&);
 
 /// The first words of a program's output, without those that contain a digit or a slash.
 std::string lasting_words(std::string_view output);
-/// Why a program has ended: the failed assertion, or else the type of the exception, or else its lasting last words.
+/// Why a program has ended: the failed assertion, or else the exception, or else its lasting last words.
 /// `text` may contain a LastWords::clause(), and `frames` are LastWords::frames.
 std::string cause_of_end(std::string_view text, std::string_view frames = {});
 

@@ -54,6 +54,7 @@ void Machine::watch_syscalls(std::function<bool(SyscallEvent&)>) { refuse_platfo
 bool Machine::disturb_syscall(const SyscallFault&, Duration) { refuse_platform(); }
 void Machine::release_syscalls() { refuse_platform(); }
 std::set<OpenPort> Machine::open_ports() const { refuse_platform(); }
+ListenerLoad Machine::load_of_tcp_port(std::uint16_t) const { refuse_platform(); }
 std::unique_ptr<CoverageMeter> Machine::measure_coverage() { refuse_platform(); }
 void Machine::listen(std::uint16_t) { refuse_platform(); }
 std::string Machine::ext4_objection() const { refuse_platform(); }

@@ -222,6 +222,9 @@ bool Machine::is_listening() const {
                              [](const auto& port) { return port.second->is_listening(); });
 }
 std::set<OpenPort> Machine::open_ports() const { return parts_->kernel.network->parts().open_ports(); }
+ListenerLoad Machine::load_of_tcp_port(std::uint16_t port) const {
+  return parts_->kernel.network->parts().load_of_tcp_port(port);
+}
 bool Machine::needs_ipv6() const { return parts_->kernel.network->parts().needs_ipv6; }
 std::vector<std::string> Machine::activities_of_threads() const { return os::activities_of_threads(parts_->kernel); }
 std::uint64_t Machine::digest() const { return parts_->kernel.digest; }

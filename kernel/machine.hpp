@@ -14,6 +14,7 @@
 #include <string>
 #include <vector>
 
+#include "kernel/net/open_port.hpp"
 #include "sim/core/fork_result.hpp"
 #include "sim/core/packet.hpp"
 #include "sim/core/random.hpp"
@@ -131,12 +132,6 @@ enum class StopCause : std::uint8_t {
   Own,
   InjectedError,  ///< an error or a kill of Machine::disturb_syscall()
   DiskError,      ///< an error of the DiskCondition
-};
-
-struct OpenPort {
-  std::uint16_t number;
-  bool is_udp;
-  auto operator<=>(const OpenPort&) const = default;
 };
 
 /// What a machine has done since the last call of go_on(). Commands have the numbers that start() returned.
@@ -338,6 +333,7 @@ class Machine {
   bool is_listening() const;
   /// Those that wait for peers, except for ephemeral ports.
   std::set<OpenPort> open_ports() const;
+  ListenerLoad load_of_tcp_port(std::uint16_t) const;
   /// Has a program tried to reach a machine by IPv6, without using IPv4 afterwards?
   bool needs_ipv6() const;
   /// For each thread of the commands that have not exited, where it is blocked, or "". If threads of a command wait on

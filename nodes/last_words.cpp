@@ -30,7 +30,8 @@ bool begins_panic(std::string_view line) {
 }  // namespace
 
 bool LastWords::names_exception(std::string_view line) {
-  for (const char* start : {"Exception in thread ", "Caused by: ", "terminate called ", "  what():"})
+  for (const char* start :
+       {"Exception in thread ", "Caused by: ", "Unhandled exception. ", "terminate called ", "  what():"})
     if (line.starts_with(start)) return true;
   const std::string_view name = line.substr(0, line.find_first_of(": "));
   return name.ends_with("Error") || name.ends_with("Exception") ||
@@ -39,7 +40,8 @@ bool LastWords::names_exception(std::string_view line) {
 
 bool LastWords::follows_exception(std::string_view line) {
   const std::size_t indent = line.find_first_not_of(" \t");
-  if (indent == 0 || indent == line.npos) return line.starts_with("Node.js v") || line.starts_with("(Use `node ");
+  if (indent == 0 || indent == line.npos)
+    return line.starts_with("--- End of ") || line.starts_with("Node.js v") || line.starts_with("(Use `node ");
   return line.substr(indent).starts_with("at ") || line.substr(indent).starts_with("... ");
 }
 

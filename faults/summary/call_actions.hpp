@@ -23,11 +23,13 @@ enum class CallAction : std::uint8_t {
   CloseIdle,
   ShortOutage,
   LongOutage,
-  Move
+  Move,
+  IdleOutage
 };
-inline constexpr std::array<std::string_view, 14> names_of_call_actions{
-    "lose response", "kill before", "pause before", "kill after",      "pause after",  "fail",        "delay",
-    "SIGTERM",       "close",       "lose often",   "close when idle", "short outage", "long outage", "new address"};
+inline constexpr std::array<std::string_view, 15> names_of_call_actions{
+    "lose response", "kill before", "pause before",    "kill after", "pause after",     "fail",
+    "delay",         "SIGTERM",     "close",           "lose often", "close when idle", "short outage",
+    "long outage",   "new address", "outage when idle"};
 
 /// About how many runs a campaign needs to try each pair once. Other styles get a third or half of the runs.
 inline std::uint64_t runs_to_try_all_pairs(const TriedCalls& calls) {

@@ -1,5 +1,7 @@
 #include "kernel/calls/call.hpp"
 
+#include <linux/capability.h>
+
 #include <stdexcept>
 
 #include "kernel/core/signals.hpp"
@@ -33,6 +35,8 @@ Wait first_wait_of(const Call& call, std::optional<Deadline> deadline) {
 /// For a call without a handler.
 long reject_call(Call& call) {
   const Syscall* const known = find_syscall(call.number);
+  if (call.number == SYS_chroot && call.process.credentials.has(CAP_SYS_CHROOT))  // Docker would allow it
+    note_absent_syscall(call.kernel, call.process, call.number, "chroot");
   if (known && known->support == SyscallSupport::Denied) return -EPERM;
   if (!known || known->support != SyscallSupport::Absent) return call.lacks();
   if (call.number == SYS_clone3 || call.number == SYS_rseq) return -ENOSYS;  // glibc probes these in every program

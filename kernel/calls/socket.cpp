@@ -1,10 +1,12 @@
 // The calls that make, name and connect sockets.
 #include "kernel/net/socket.hpp"
 
+#include <linux/capability.h>
 #include <linux/netlink.h>
 
 #include "kernel/calls/call.hpp"
 #include "kernel/core/scheduler.hpp"
+#include "kernel/core/stop_causes.hpp"
 #include "kernel/net/endpoint.hpp"
 
 namespace faultline::nodes::os {
@@ -32,6 +34,8 @@ std::shared_ptr<Socket> make_socket(const Call& call) {
   Network::Parts& network = call.kernel.network->parts();
   const int family = call.integer(0), type = socket_type_of(call), protocol = call.integer(2);
   const bool has_datagrams = type == SOCK_DGRAM || type == SOCK_RAW;
+  if ((family == AF_INET || family == AF_INET6) && type == SOCK_RAW && call.process.credentials.has(CAP_NET_RAW))
+    note_absent_syscall(call.kernel, call.process, call.number, "raw sockets");  // Docker would allow them
   if (family == AF_INET || family == AF_INET6) return make_inet_socket(network, family, type, protocol);
   if (family == AF_UNIX) {
     if (protocol != 0 && protocol != PF_UNIX) throw Errno{EPROTONOSUPPORT};

@@ -63,6 +63,7 @@ struct Kernel {
     std::map<int, Time> stopped_for_error;  ///< by command
     std::string last_absent_syscall;
   } stop_causes;
+  bool has_read_uptime = false;        ///< the current syscall has, from /proc
   std::string why_inexact;             ///< see Machine::why_inexact()
   std::set<int> signalled_commands;    ///< by Machine::signal_command(), which may cut their last lines
   std::string channel_input;           ///< that no program has received yet

@@ -17,6 +17,8 @@ class PollingBackoff {
   Duration after_yield();
   /// The thread has read a clock without a syscall, so its next stop may end a round.
   void note_clock_read() { has_read_clock_ = true; }
+  /// The next few syscalls on files are part of that read.
+  void note_clock_file_read();
   /// The pause after a stop that is no sign of progress, such as rdtsc or getpid.
   Duration after_idle_stop();
   /// True after about 1,000 longer rounds. If the thread was working instead of waiting, it has lost noticeable time.
@@ -31,6 +33,7 @@ class PollingBackoff {
   std::int64_t rounds_ = 0;
   std::int64_t clock_rounds_ = 0;  // since the last poll
   bool has_read_clock_ = false;
+  int calls_of_clock_file_ = 0;  // that may still follow
   Duration owed_{};
 };
 

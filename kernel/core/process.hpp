@@ -67,6 +67,7 @@ struct Process {
   struct AbsentSyscall {
     std::string name;
     Duration cpu_time;
+    Time at;
   };
   std::optional<InjectedError> injected_error{};
   std::optional<AbsentSyscall> absent_syscall{};

@@ -235,6 +235,7 @@ void Scheduler::make_call(Thread& thread) {
   end_temporary_mask(kernel_, thread, result == -EINTR);
   if (result == Call::repeats) tracee.repeat_call(number);
   else tracee.answer(result);
+  if (std::exchange(kernel_.has_read_uptime, false)) thread.polling.note_clock_file_read();
   if (has_waited) thread.polling = {};
   else pause(thread, thread.polling.after_syscall(number, call.args, result));
 }

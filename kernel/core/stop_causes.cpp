@@ -33,7 +33,7 @@ void note_absent_syscall(Kernel& kernel, Process& process, long number, const st
   kernel.note_missing(name);
   if (number == SYS_copy_file_range) return;  // it also fails between file systems, so each caller has a fallback
   kernel.stop_causes.last_absent_syscall = name;
-  process.absent_syscall = {name, process.cpu_time};
+  process.absent_syscall = {name, process.cpu_time, kernel.clocks.now};
 }
 
 void note_injected_error(const Kernel& kernel, Process& process, StopCause cause) {
@@ -44,8 +44,9 @@ void note_injected_error(const Kernel& kernel, Process& process, StopCause cause
 StopCause explain_end(Kernel& kernel, const Process& process, int status) {
   Process* const heir = status != 0 ? kernel.find_process(process.parent) : nullptr;
   const auto& absent = process.absent_syscall;
-  if (status != 0 && absent && process.cpu_time - absent->cpu_time <= most_work_without_fallback) {
-    if (heir) heir->absent_syscall = {absent->name, heir->cpu_time};
+  if (status != 0 && absent && is_recent_cause(kernel, absent->at) &&
+      process.cpu_time - absent->cpu_time <= most_work_without_fallback) {
+    if (heir) heir->absent_syscall = {absent->name, heir->cpu_time, kernel.clocks.now};
     if (status != SIGKILL && (!heir || WIFSIGNALED(status))) note_need_of(kernel, absent->name);
   }
   if (!process.injected_error || !is_recent_cause(kernel, process.injected_error->at)) return StopCause::Own;
@@ -65,7 +66,8 @@ void note_needed_features(Kernel& kernel) {
   for (const MachineOutput::Text& line : kernel.output.texts) {
     const auto says = [&](const char* text) { return strcasestr(line.text.c_str(), text) != nullptr; };
     if (says("fallback") || says("falling back") || says("fall back")) continue;
-    const bool names_enosys = says("Function not implemented") || says("ENOSYS");
+    const bool names_other_way = says(", using ") || says("; using ") || says("instead");
+    const bool names_enosys = (says("Function not implemented") || says("ENOSYS")) && !names_other_way;
     if (names_enosys && !causes.last_absent_syscall.empty()) note_need_of(kernel, causes.last_absent_syscall);
     for (const std::string& feature : kernel.missing_features)
       if (is_feature_named_in(kernel, feature, line.text)) causes.named[line.command] = {feature, kernel.clocks.now};

@@ -28,12 +28,14 @@ void make_up_etc(FileTree& tree, Kernel& kernel, const InodePtr& folder) {
   add("nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n");
   const Owner user = kernel.init.credentials.owner();
   const std::string uid = std::to_string(user.uid), gid = std::to_string(user.gid);
-  const auto add_accounts = [&](const std::string& name, const std::string& of_root, const std::string& of_user) {
-    if (!is_container(kernel.setup) || !tree.find(folder, name, nullptr)) add(name, of_root + of_user);
+  const auto add_accounts = [&](const std::string& name, const std::string& of_root, const std::string& of_user,
+                                const std::string& of_nobody) {
+    if (!is_container(kernel.setup) || !tree.find(folder, name, nullptr)) add(name, of_root + of_user + of_nobody);
   };
   add_accounts("passwd", "root:x:0:0::/root:/bin/sh\n",
-               user.uid == 0 ? "" : "user:x:" + uid + ":" + gid + "::/data:/bin/sh\n");
-  add_accounts("group", "root:x:0:\n", user.gid == 0 ? "" : "user:x:" + gid + ":\n");
+               user.uid == 0 ? "" : "user:x:" + uid + ":" + gid + "::/data:/bin/sh\n",
+               "nobody:x:65534:65534::/nonexistent:/usr/sbin/nologin\n");
+  add_accounts("group", "root:x:0:\n", user.gid == 0 ? "" : "user:x:" + gid + ":\n", "nogroup:x:65534:\n");
   const InodePtr mtab = tree.make(S_IFLNK | 0777, Volume::MadeUp);
   mtab->target = "../proc/self/mounts";
   FileTree::set_entry(folder, "mtab", mtab);

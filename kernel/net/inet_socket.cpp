@@ -60,7 +60,7 @@ void InetSocket::check_free_bind(const Endpoint& wanted) const {
   throw Errno{EADDRNOTAVAIL};
 }
 
-InetSocket::Route InetSocket::route_to(std::string_view name) const {
+InetSocket::Route InetSocket::route_to(std::string_view name, bool is_probe) const {
   const int named_family = type == SOCK_DGRAM && family_of(name) == AF_INET ? AF_INET : family;
   Endpoint to = endpoint_of(name, named_family);
   if (family_of(name) != named_family) throw Errno{EAFNOSUPPORT};
@@ -79,7 +79,7 @@ InetSocket::Route InetSocket::route_to(std::string_view name) const {
     network.kernel.note_gap("a program used broadcast or multicast, which Faultline lacks");
   }
   const bool is_local = network.is_own(to.address);
-  if (!is_local && to.is_ip6 && type == SOCK_STREAM) network.want_ipv6();  // programs probe for routes with UDP
+  if (!is_local && to.is_ip6 && !is_probe) network.want_ipv6();
   if (!is_local && !network.is_machine(to.address)) throw Errno{ENETUNREACH};
   if (!is_local) network.needs_ipv6 = false;
   Route route{network.kernel.setup.address, to};

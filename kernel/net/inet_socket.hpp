@@ -16,6 +16,7 @@ class InetSocket : public Socket {
   virtual void take(const Packet&) = 0;
   const Endpoint& address() const { return own; }
   bool has_peer() const { return peer.has_value(); }
+  virtual ListenerLoad load() const { return {}; }
 
   void bind(Process&, std::string_view name) override;
   std::string own_name() const override { return name_of(own, family); }
@@ -29,7 +30,8 @@ class InetSocket : public Socket {
 
   virtual bool wants(const Packet&) const = 0;
   /// These throw Errno.
-  Route route_to(std::string_view name) const;
+  /// `is_probe`: programs connect a UDP socket to learn whether there is a route.
+  Route route_to(std::string_view name, bool is_probe = false) const;
   /// Checks that the source address and the interface, unless its index is 0, can reach the destination.
   void check_route(const Route&, int interface) const;
   std::uint16_t pick_port(const std::function<bool(std::uint16_t)>& is_free, int error_if_none) const;

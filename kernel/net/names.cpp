@@ -63,8 +63,7 @@ std::string answer_dns(Network::Parts& network, std::string_view query) {
   std::vector<std::uint32_t>& addresses = records->addresses;
   if (addresses.empty()) return header(server_failure, 1, 0) + question;
   const std::string kind = dns_number(type_a) + dns_number(class_internet);
-  if (question.ends_with(dns_number(type_aaaa) + dns_number(class_internet)) && !network.is_own(addresses.front()) &&
-      !network.names_with_ipv4.contains(name))
+  if (question.ends_with(dns_number(type_aaaa) + dns_number(class_internet)) && !network.names_with_ipv4.contains(name))
     network.want_ipv6();
   if (!question.ends_with(kind)) return header(0, 1, 0) + question;
   if (network.names_with_ipv4.insert(name).second) network.needs_ipv6 = false;

@@ -28,6 +28,18 @@ Packet port_unreachable(const Packet& datagram) {
   return reply;
 }
 
+/// Call this if no socket wants the packet.
+void note_if_only_ipv6_is_served(Network::Parts& network, const Network::Parts::Ports& ports, const Packet& packet) {
+  const auto [first, end] = ports.equal_range(packet.to_port);
+  const auto serves_ipv6 = [&](const auto& bound) {
+    const InetSocket& socket = *bound.second;
+    const bool is_server = packet.kind == Packet::Kind::Syn ? socket.is_listening() : !socket.has_peer();
+    return is_server && socket.address().is_ip6 && socket.address().is_any();
+  };
+  if (!network.is_own(packet.from) && std::any_of(first, end, serves_ipv6))
+    network.kernel.note_gap("a server accepts only IPv6, which Faultline lacks between machines");
+}
+
 void deliver_datagram(Network::Parts& network, const Packet& packet) {
   InetSocket* const socket = InetSocket::find_receiver(network.udp_ports, packet);
   const bool is_datagram = packet.kind == Packet::Kind::Datagram;
@@ -39,6 +51,7 @@ void deliver_datagram(Network::Parts& network, const Packet& packet) {
   } else if (socket) {
     socket->take(packet);
   } else if (is_datagram) {
+    note_if_only_ipv6_is_served(network, network.udp_ports, packet);
     network.send(port_unreachable(packet));
   }
 }
@@ -52,12 +65,7 @@ void deliver_segment(Network::Parts& network, const Packet& packet) {
   InetSocket* const listener =
       packet.kind == Packet::Kind::Syn ? InetSocket::find_receiver(network.tcp_ports, packet) : nullptr;
   if (listener) return listener->take(packet);
-  const auto [first, end] = network.tcp_ports.equal_range(packet.to_port);
-  const auto listens_for_ipv6 = [](const auto& bound) {
-    return bound.second->is_listening() && bound.second->address().is_ip6 && bound.second->address().is_any();
-  };
-  if (packet.kind == Packet::Kind::Syn && !network.is_own(packet.from) && std::any_of(first, end, listens_for_ipv6))
-    network.kernel.note_gap("a server accepts only IPv6, which Faultline lacks between machines");
+  if (packet.kind == Packet::Kind::Syn) note_if_only_ipv6_is_served(network, network.tcp_ports, packet);
   refuse_segment(network, packet);
 }
 
@@ -129,6 +137,15 @@ std::set<OpenPort> Network::Parts::open_ports() const {
   for (const auto& [port, socket] : udp_ports)  // resolvers choose random source ports themselves
     if (port < first_ephemeral_port && !socket->has_peer()) open.insert({port, true});
   return open;
+}
+
+ListenerLoad Network::Parts::load_of_tcp_port(std::uint16_t port) const {
+  ListenerLoad all;
+  for (auto [bound, end] = tcp_ports.equal_range(port); bound != end; ++bound) {
+    const ListenerLoad one = bound->second->load();
+    all = {all.accepted + one.accepted, all.has_queue || one.has_queue};
+  }
+  return all;
 }
 
 void Network::Parts::want_ipv6() {

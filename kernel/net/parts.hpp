@@ -44,6 +44,7 @@ struct Network::Parts {
   /// Null if the number is not that of a stream, or if its connection is gone.
   std::shared_ptr<Connection> find_stream(int number) const;
   std::set<OpenPort> open_ports() const;  ///< see Machine::open_ports()
+  ListenerLoad load_of_tcp_port(std::uint16_t) const;
   /// Notes that a program has asked for an IPv6 address other than ::1.
   void want_ipv6();
 

@@ -36,6 +36,7 @@ class TcpSocket : public InetSocket {
     if (backlog_->ready.empty()) return nullptr;
     std::shared_ptr<Connection> first = std::move(backlog_->ready.front());
     backlog_->ready.pop_front();
+    ++accepted_;
     return first;
   }
 
@@ -151,6 +152,7 @@ class TcpSocket : public InetSocket {
   std::size_t most_to_write() const override { return connection_ ? connection_->most_to_write() : 0; }
   int take_error() override { return std::exchange(connection_ ? connection_->error : error, 0); }
   bool is_listening() const override { return backlog_ != nullptr; }
+  ListenerLoad load() const override { return {accepted_, backlog_ && !backlog_->ready.empty()}; }
   bool has_port() const override { return connection_ || InetSocket::has_port(); }
   std::size_t unread() const override { return connection_ ? connection_->unread() : 0; }
   std::size_t unsent() const override { return connection_ ? connection_->unacknowledged() : 0; }
@@ -207,6 +209,7 @@ class TcpSocket : public InetSocket {
 
   std::shared_ptr<Connection> connection_;
   std::shared_ptr<Backlog> backlog_;
+  std::uint64_t accepted_ = 0;
   bool is_connecting_ = false;  ///< connect() has not yet returned how it ended
 };
 

@@ -21,7 +21,7 @@ class UdpSocket : public InetSocket {
       forget_chosen_address();
       return 0;
     }
-    const Route route = route_to(name);
+    const Route route = route_to(name, /*is_probe=*/true);
     if (!has_port()) take_port(own);
     own = Endpoint::at(route.from, own.port);
     peer = route.to;

@@ -98,7 +98,10 @@ PseudoNodes procfs_root(Kernel& kernel, const Process& reader) {
       {"loadavg", file(proc_loadavg)},
       {"meminfo", file(proc_meminfo)},
       {"stat", file(proc_stat)},
-      {"uptime", file(proc_uptime)},
+      {"uptime", PseudoNode::file([&kernel] {
+         kernel.has_read_uptime = true;
+         return proc_uptime(kernel);
+       })},
       {"vmstat", file(proc_vmstat)},
       {"cgroups",
        "#subsys_name\thierarchy\tnum_cgroups\tenabled\ncpuset\t0\t1\t1\ncpu\t0\t1\t1\ncpuacct\t0\t1\t1\n"

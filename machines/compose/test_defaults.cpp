@@ -1,5 +1,6 @@
 // test_defaults.cpp: what a test suite expects of `docker compose up`, so that it needs no x-faultline.
 #include <algorithm>
+#include <filesystem>
 
 #include "machines/compose/project.hpp"
 #include "sim/core/words.hpp"
@@ -26,6 +27,12 @@ constexpr std::string_view stock_images =
     " activemq-artemis nginx haproxy traefik envoy caddy minio azurite localstack mailhog mailpit wiremock"
     " mockserver prometheus grafana adminer ";
 
+/// The part of the path before that name, unless it is one of those names too.
+constexpr std::string_view stock_publishers =
+    " docker.io library bitnami bitnamilegacy apache apachepulsar confluentinc timescale ankane edoburu cockroachdb"
+    " scylladb opensearchproject getmeili amazon eqalpha dragonflydb coreos etcd-development hashicorp redpandadata"
+    " vectorized envoyproxy azure-storage axllent prom nginxinc ";
+
 /// Such as "postgres:16" or "docker.io/bitnami/redis@sha256:...", unless the file builds that image itself.
 bool is_stock_service(const Service& service, const Project& project) {
   const Tree* const image = service.keys.find("image");
@@ -34,8 +41,10 @@ bool is_stock_service(const Service& service, const Project& project) {
     const Tree* const built = each.keys.find("image");
     return each.keys.member("build") != nullptr && built != nullptr && built->text == image->text;
   };
-  const std::string name = image->text.substr(image->text.rfind('/') + 1);
+  const std::filesystem::path path = image->text;
+  const std::string name = path.filename(), publisher = " " + path.parent_path().filename().string() + " ";
   return stock_images.contains(" " + name.substr(0, name.find_first_of(":@")) + " ") &&
+         (!path.has_parent_path() || stock_publishers.contains(publisher) || stock_images.contains(publisher)) &&
          std::ranges::none_of(project.services, builds_image);
 }
 

@@ -33,15 +33,17 @@ void MachineStep::note_sent(const nodes::Packet& packet) {
   if (state_.suite.run && !packet.bytes.empty() && !packet.bytes.starts_with("GET /") &&
       !packet.bytes.starts_with("HEAD /"))
     state_.suite.run->may_have_written = true;
+  if (state_.suite.run && packet.kind == nodes::Packet::Kind::Data) state_.suite.requests.see(packet.bytes);
   if (packet.kind != nodes::Packet::Kind::Syn || state_.startup.has_called_server) return;
   state_.startup.has_called_server = !group_of_process(scenario(), process_at_address(packet.to)).is_client;
 }
 
 bool MachineStep::is_crash(const MachinePrograms::Running& ended, int status) const {
   if (has_stopped_for_fault(ended, status)) return false;
-  if (WIFSIGNALED(status)) return true;
-  return ended.errors.explains(status, time_of_run()) &&
-         (!awaits_dependency() || ended.errors.shows_bug(status, time_of_run()));
+  // A script may survive the error of a child, but a pipeline also hides the exit code of a server.
+  const bool may_have_died = status != 0 || (computer_.has_listened && ended.errors.ends_with_bug);
+  if (may_have_died && ended.errors.shows_bug(status, time_of_run())) return true;
+  return ended.errors.explains(status, time_of_run()) ? !awaits_dependency() : WIFSIGNALED(status);
 }
 
 /// Databases stop on purpose by a panic or abort() if they cannot trust their disk.

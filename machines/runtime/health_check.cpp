@@ -40,7 +40,7 @@ void MachineStep::check_health(const MachineTimer::Health& timer) {
   const bool may_end = computer_.has_finished || ctx_.step().equipment->faults_so_far().count == 0;
   const bool has_ended =
       may_end && state_.living.empty() && state_.restarting.empty() && !state_.stop && !state_.recovery;
-  if (computer_.was_ready && (has_ended || state_.has_come_to_finals)) {
+  if (computer_.was_ready && (has_ended || (state_.has_come_to_finals && (may_end || health.has_passed)))) {
     stop_health_check();
     health.has_passed = true;
     ctx_.report(MachineReport::Waits{});

@@ -224,17 +224,19 @@ template <class Port> class MachineChecker final : public Checker {
   void see_undecided_suite(const MachineReport::SuiteEnded& end) {
     tally_.open_by_cause(check, Reason::Undecided, "left-over data", [&] {
       return (end.tests.empty() ? "the test suite " : end.tests.front() + " ") + end.how +
-             ", but a fault had interrupted an earlier run, which may have left data behind; use unique names in the "
-             "tests, or reset the data first";
+             ", but a fault had interrupted an earlier run, which may have left data behind; a fault between two runs "
+             "leaves none";
     });
   }
 
   void see_forbidden_text(const Observation& o, const MachineReport::WroteForbiddenText& wrote, const Seen& machine) {
+    const std::size_t at = wrote.line.find(wrote.text);
+    const std::string from_text = at == std::string::npos ? wrote.text : wrote.line.substr(at);
     tally_.broken_by_cause("LOGS", o.record,
                            {"forbidden-text",
                             "{} logged \"{}\" at {}: {}",
                             {machine.name, wrote.text, o.at, wrote.line},
-                            cause_on_machine(machine.name, wrote.text, wrote.line, wrote.text)});
+                            cause_on_machine(machine.name, wrote.text, wrote.line, lasting_words(from_text))});
   }
 
   /// A command of a server that restarts may end with an error, but a crash is always a bug.
@@ -295,6 +297,10 @@ template <class Port> class MachineChecker final : public Checker {
     return found == run.closed_ports.end() ? nullptr : &*found;
   }
 
+  static std::string advice_on_exit(const Seen& machine) {
+    return machine.unfinished == 0 ? R"(; its commands exited with 0, which "must_finish" allows)" : "";
+  }
+
   /// Requires that all faults are over. The oldest crash loop comes first, because it may cause the other outages.
   void judge_final_outages(const RunFacts& run) {
     std::multimap<std::uint64_t, Violation> outages;  // by record
@@ -324,8 +330,8 @@ template <class Port> class MachineChecker final : public Checker {
                                               cause_on_machine(machine.name, "is unhealthy", machine.awaited)});
       else if (port && is_overdue(port->since))
         outages.emplace(UINT64_MAX, Violation{default_checks::never_serves,
-                                              "{} of {} closed at {}, and at {} it had still not opened again",
-                                              {port->name, machine.name, port->since, run.end},
+                                              "{} of {} stopped accepting at {}, and at {} it still did not{}",
+                                              {port->name, machine.name, port->since, run.end, advice_on_exit(machine)},
                                               cause_on_machine(machine.name, "does not open", "", port->name)});
     }
     for (const auto& [record, violation] : outages)

@@ -6,6 +6,7 @@
 #include "machines/runtime/machine_log.hpp"
 #include "machines/runtime/machine_packets.hpp"
 #include "machines/runtime/ports.hpp"
+#include "machines/runtime/sent_requests.hpp"
 
 namespace faultline {
 
@@ -81,7 +82,8 @@ struct MachinePrograms {
       bool is_after_recovery;
       std::uint32_t signals = 0;  ///< that it has got, because it is overdue
       bool has_used_server = false;
-      bool may_have_written = false;  ///< it has sent something other than a GET or HEAD request
+      bool may_have_written = false;      ///< it has sent something other than a GET or HEAD request
+      bool has_repeated_request = false;  ///< set at its end
     };
     struct Usual {
       Duration length;
@@ -97,6 +99,7 @@ struct MachinePrograms {
     bool may_have_left_data = false;  ///< since a run has failed, none has passed
     bool has_aborted_write = false;   ///< a fault has disturbed a run that may have written, and none has passed since
     bool has_tried_again = false, has_failed = false;
+    SentRequests requests;
     std::string awaited;  ///< as in MachineReport::Waits
   };
   std::map<std::int32_t, Running> running;  ///< by the number of Machine::start()

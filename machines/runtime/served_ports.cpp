@@ -10,6 +10,7 @@ namespace faultline {
 
 void ServedPorts::change(std::set<nodes::OpenPort> ports, Time now, std::uint64_t faults) {
   constexpr Duration shortest_service = std::chrono::milliseconds(250);  // a port that only a start uses closes sooner
+  constexpr Duration longest_start = std::chrono::seconds(2);
   const std::set<nodes::OpenPort> before = std::exchange(open_, std::move(ports));
   const auto has_met_fault = [&](const nodes::OpenPort& port) { return all_.at(port).faults < faults; };
   const bool is_late = std::ranges::any_of(before, has_met_fault) ||
@@ -17,8 +18,15 @@ void ServedPorts::change(std::set<nodes::OpenPort> ports, Time now, std::uint64_
   for (const nodes::OpenPort& port : before) {
     if (open_.contains(port)) continue;
     History& history = all_.at(port);
-    if (has_met_fault(port)) history.is_required = history.is_required || now - history.since >= shortest_service;
-    else if (!open_.empty()) history.is_required = false;
+    const Duration served = now - history.since;
+    if (has_met_fault(port) && !history.is_required && served >= shortest_service) {
+      history.is_required = true;
+      history.served = served;
+    } else if (!has_met_fault(port) && !open_.empty() && !history.has_accepted && served >= history.served &&
+               served < longest_start) {
+      history.is_required = false;  // the fault had interrupted a start that uses it
+    }
+    history.queued_since.reset();
     history.since = now;
   }
   for (const nodes::OpenPort& port : open_) {
@@ -29,6 +37,17 @@ void ServedPorts::change(std::set<nodes::OpenPort> ports, Time now, std::uint64_
   }
 }
 
+void ServedPorts::see_load(const nodes::OpenPort& port, const nodes::ListenerLoad& load, Time now,
+                           std::uint64_t faults) {
+  History& history = all_.at(port);
+  history.has_accepted = history.has_accepted || load.accepted > 0;
+  if (std::exchange(history.accepted, load.accepted) != load.accepted || !load.has_queue) history.queued_since.reset();
+  if (load.has_queue && !history.queued_since) {
+    history.queued_since = now;
+    history.is_queue_after_fault = faults > 0;
+  }
+}
+
 bool ComputerOfGroup::must_stay_up() const {
   return run().scenario().must_recover && !group_.is_client && !must_not_deadlock();
 }
@@ -36,6 +55,9 @@ bool ComputerOfGroup::must_stay_up() const {
 void ComputerOfGroup::watch_ports() {
   if (!must_stay_up() || has_finished) return;
   std::set<nodes::OpenPort> open = machine().open_ports();
+  for (const nodes::OpenPort& port : ports.open())
+    if (!port.is_udp && open.contains(port))
+      ports.see_load(port, machine().load_of_tcp_port(port.number), run().now(), run().faults_so_far().count);
   if (open == ports.open()) return;
   const auto has_finals = [](const MachineGroup& group) { return !group.final_commands.empty(); };
   const bool may_be_shut_down = !has_lost_programs && run().now() >= run().phases().final_phase &&
@@ -56,10 +78,17 @@ bool ComputerOfGroup::has_port_moved(const nodes::OpenPort& port) const {
 }
 
 void ComputerOfGroup::add_closed_ports(RunFacts& facts) const {
-  for (const auto& [port, history] : ports.all())
+  constexpr Duration longest_queueing = std::chrono::seconds(5);  // a busy server has a queue at times
+  const auto judges_service = [](const MachineGroup& group) { return group.suite || has_history(group); };
+  const bool judges_queues = std::ranges::none_of(run().scenario().machines, judges_service);
+  for (const auto& [port, history] : ports.all()) {
+    const std::string name = (port.is_udp ? "UDP port " : "TCP port ") + std::to_string(port.number);
     if (history.is_required && !ports.open().contains(port) && !has_port_moved(port))
-      facts.closed_ports.push_back(
-          {process_, (port.is_udp ? "UDP port " : "TCP port ") + std::to_string(port.number), history.since});
+      facts.closed_ports.push_back({process_, name, history.since});
+    else if (judges_queues && history.has_accepted && history.queued_since &&
+             run().now() - *history.queued_since >= longest_queueing && history.is_queue_after_fault)
+      facts.closed_ports.push_back({process_, name, *history.queued_since});
+  }
 }
 
 }  // namespace faultline

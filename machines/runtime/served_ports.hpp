@@ -1,8 +1,10 @@
 // served_ports.hpp: the ports that a server must open again after the last fault.
 //
-// A port is required once it has been open while a fault began. Without a fault, a server is free to close it.
+// A port is required once it has been open while a fault began. Without a fault, a server is free to close it. A port
+// that has accepted connections must also accept those that wait.
 #pragma once
 #include <map>
+#include <optional>
 #include <set>
 
 #include "kernel/machine.hpp"
@@ -16,12 +18,19 @@ class ServedPorts {
     std::uint64_t faults = 0;  ///< that had begun when it was last opened
     bool is_required = false;
     bool is_late = false;  ///< a running server first opened it after a fault, as a new leader does
+    Duration served{};     ///< how long it had been open when it became required
+    bool has_accepted = false;
+    std::uint64_t accepted = 0;          ///< as in the last ListenerLoad
+    std::optional<Time> queued_since{};  ///< connections have waited since then, and none was accepted
+    bool is_queue_after_fault = false;
   };
 
   const std::set<nodes::OpenPort>& open() const { return open_; }
   const std::map<nodes::OpenPort, History>& all() const { return all_; }
   /// Replaces open(). `faults` have begun so far.
   void change(std::set<nodes::OpenPort>, Time now, std::uint64_t faults);
+  /// For a port of open().
+  void see_load(const nodes::OpenPort&, const nodes::ListenerLoad&, Time now, std::uint64_t faults);
 
  private:
   std::set<nodes::OpenPort> open_;

@@ -128,6 +128,9 @@ bool MachineStep::may_data_explain_failure(const rpc::CallErrors& errors) const 
   if (!suite.has_aborted_write || suite.run->signals > 0) return false;
   const rpc::CallErrors usual = suite.usual ? suite.usual->errors : rpc::CallErrors{};
   if (!rpc::CallErrors::find_unusual(errors.unavailable, usual.unavailable).empty()) return false;
+  auto refusals = errors.others;
+  std::erase_if(refusals, [](const auto& error) { return !error.first.contains(" got 4"); });
+  if (!suite.run->has_repeated_request && rpc::CallErrors::find_unusual(refusals, usual.others).empty()) return false;
   if (rpc::CallErrors::find_unusual(errors.of_server, usual.of_server).empty()) return true;
   const EquipmentOfRun& run = *ctx_.step().equipment;
   std::optional<Time> last_exchange;
@@ -189,7 +192,8 @@ MachineStep::SuiteResult MachineStep::read_suite_result(int status, const std::s
 
 bool MachineStep::end_suite_run(int status, const std::string& last_words) {
   MachinePrograms::Suite& suite = state_.suite;
-  const MachinePrograms::Suite::Run& run = suite.run.value();
+  MachinePrograms::Suite::Run& run = suite.run.value();
+  run.has_repeated_request = suite.requests.end_run();
   const SuiteResult result = read_suite_result(status, last_words);
   MachineReport::SuiteEnded end{SuiteOutcome::Excused, run.began, result.how, result.failed};
   end.has_passed_test = !result.passed.empty();

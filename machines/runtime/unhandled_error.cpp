@@ -3,6 +3,8 @@
 #include <sys/wait.h>
 
 #include <algorithm>
+#include <cctype>
+#include <csignal>
 #include <utility>
 
 namespace faultline {
@@ -14,7 +16,10 @@ struct RuntimeMessage {
 };
 
 constexpr std::int32_t any_code = UnhandledErrorWatch::any_exit_code;
+constexpr std::int32_t by_abort = -2;
 constexpr RuntimeMessage runtime_messages[] = {
+    {"Unhandled exception. ", "", by_abort},      // .NET
+    {"terminate called after ", "", by_abort},    // C++
     {"panic: ", "", 2},                           // Go
     {"fatal error: ", "", 2},                     // Go
     {"thread '", " panicked at ", 101},           // Rust
@@ -37,10 +42,14 @@ constexpr std::string_view programming_errors[] = {
     "NameError", "UnboundLocalError", "AttributeError", "TypeError", "KeyError", "IndexError", "ZeroDivisionError",
     "AssertionError", "RecursionError", "NotImplementedError", "I/O operation on closed file", "NoMethodError",
     "ArgumentError", "FrozenError", "ReferenceError", "RangeError", "Uncaught Error: Call to ", "DivisionByZeroError",
+    "ImportError", "ModuleNotFoundError", "SyntaxError: invalid syntax", "IndentationError", "values to unpack",
+    "release unlocked lock", "invalid literal for ", "could not convert string", "OverflowError", "StopIteration",
+    "during iteration", "ERR_HTTP_HEADERS_SENT", "Cannot find module",
     // Java and .NET
     "NullPointerException", "NullReferenceException", "OutOfBoundsException", "OutOfRangeException", "CastException",
     "ArithmeticException", "DivideByZeroException", "ConcurrentModificationException", "NoSuchElementException",
-    "KeyNotFoundException", "StackOverflow",
+    "KeyNotFoundException", "StackOverflow", "IllegalMonitorStateException", "UnsupportedOperationException",
+    "NoClassDefFoundError", "NoSuchMethodError", "NumberFormatException",
     // Go
     "panic: runtime error: ", "assignment to entry in nil map", "panic: interface conversion: ", "[signal SIG",
     "of closed channel", "on closed channel", "negative WaitGroup counter",
@@ -67,10 +76,23 @@ bool is_bug_of_perl(std::string_view line) {
          std::ranges::any_of(programming_errors_of_perl, [&](std::string_view text) { return line.starts_with(text); });
 }
 
+/// Libraries name their errors after those of the language, as in DuplicateKeyError.
+bool contains_error(std::string_view line, std::string_view error) {
+  const std::size_t at = line.find(error);
+  if (at == line.npos) return false;
+  return at == 0 || !error.ends_with("Error") || std::isalpha(static_cast<unsigned char>(line[at - 1])) == 0;
+}
+
 bool names_programming_error(std::string_view line) {
-  const auto is_in_line = [&](std::string_view text) { return line.contains(text); };
-  if (line.starts_with("fatal error: ") || is_bug_of_perl(line)) return true;  // the first is of Go
+  const auto is_in_line = [&](std::string_view error) { return contains_error(line, error); };
+  if (is_bug_of_perl(line)) return true;
   return std::ranges::any_of(programming_errors, is_in_line) && std::ranges::none_of(errors_of_fetch, is_in_line);
+}
+
+/// Python draws a border around an exception group.
+std::string_view without_border(std::string_view line) {
+  const std::string_view text = line.substr(std::min(line.find_first_not_of(' '), line.size()));
+  return text.size() < line.size() && (text.starts_with("| ") || text.starts_with("+ ")) ? text.substr(2) : line;
 }
 
 /// Exit handlers run in this time. A program that goes on for longer has survived the error, unless it stays quiet.
@@ -94,6 +116,7 @@ std::optional<std::int32_t> exit_code_after(std::string_view line) {
 }  // namespace
 
 void UnhandledErrorWatch::see(std::string_view line, bool begins_write, Time now) {
+  line = without_border(line);
   if (line.ends_with("Traceback (most recent call last):") || line.starts_with("Exception in thread ")) bug_at.reset();
   if (!line.empty() && line.find_first_of(" \t") != 0) {
     ends_with_bug = names_programming_error(line);
@@ -103,13 +126,14 @@ void UnhandledErrorWatch::see(std::string_view line, bool begins_write, Time now
   const bool follows_header =
       std::exchange(begins_traceback, begins_write && line.ends_with("Traceback (most recent call last):"));
   if (const auto code = follows_header ? exit_code_after_python_frame(line) : exit_code_after(line))
-    latest = {*code, now};
+    latest = {.exit_code = *code, .at = now, .is_bug = line.starts_with("fatal error: ")};
   else if (latest && line.find_first_of(" \t") != 0) ++latest->later_lines;
 }
 
 bool UnhandledErrorWatch::explains(int status, Time now) const {
-  if (!latest || !WIFEXITED(status)) return false;
+  if (!latest) return false;
   const bool is_recent = now - latest->at <= longest_shutdown;
+  if (WIFSIGNALED(status)) return WTERMSIG(status) == SIGABRT && latest->exit_code == by_abort && is_recent;
   if (latest->exit_code == any_exit_code) return is_recent;
   // Codes other than 1 are rarely deliberate, and Go dumps a lot.
   const bool has_survived = latest->exit_code == 1 && !is_recent && latest->later_lines > most_later_lines;
@@ -118,6 +142,7 @@ bool UnhandledErrorWatch::explains(int status, Time now) const {
 
 /// Programs also log the errors that they survive, so a line alone does not count.
 bool UnhandledErrorWatch::shows_bug(int status, Time now) const {
+  if (explains(status, now) && latest->is_bug) return true;
   if (!bug_at) return false;
   const bool was_unhandled = latest && std::chrono::abs(latest->at - *bug_at) <= longest_shutdown;
   if (explains(status, now)) return was_unhandled;

@@ -17,6 +17,7 @@ struct UnhandledErrorWatch {
     std::int32_t exit_code;  ///< that follows it
     Time at;
     std::uint32_t later_lines = 0;
+    bool is_bug = false;  ///< as each fatal error of Go's runtime is
   };
   std::optional<Message> latest{};
   bool begins_traceback = false;  ///< the last line did

@@ -31,8 +31,8 @@ constexpr std::array<CallActionRule, static_cast<std::size_t>(CallAction::CloseI
 /// early.
 constexpr std::array<CallAction, names_of_call_actions.size()> order_of_call_actions = [] {
   using enum CallAction;
-  return std::array{ShortOutage, LongOutage, Move,   Lose,       CloseIdle, Close, KillBefore,
-                    PauseBefore, KillAfter,  Repeat, PauseAfter, Fail,      Delay, Terminate};
+  return std::array{ShortOutage, IdleOutage, LongOutage, Move,       Lose, CloseIdle, Close,    KillBefore,
+                    PauseBefore, KillAfter,  Repeat,     PauseAfter, Fail, Delay,     Terminate};
 }();
 
 const CallActionRule& rule_of(CallAction action) { return call_action_rules.at(static_cast<std::size_t>(action)); }

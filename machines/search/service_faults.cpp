@@ -22,6 +22,19 @@ bool may_move(const MachinePlan& plan, const MachineGroup& group) {
          to_json(plan.scenario).find("{address") == std::string::npos;
 }
 
+/// No request is under way in the longest gap between two responses.
+Time idle_moment(const MachinePlan& plan) {
+  const std::vector<Time>& answers = plan.activity.answers;
+  Time at = plan.ready;
+  Duration longest_gap{};
+  for (std::size_t i = 1; i < answers.size() && answers[i - 1] < plan.last_beginning; ++i)
+    if (answers[i - 1] >= plan.ready && answers[i] - answers[i - 1] > longest_gap) {
+      longest_gap = answers[i] - answers[i - 1];
+      at = in_whole_milliseconds(answers[i - 1] + std::min(longest_gap / 2, plan.tenth()));
+    }
+  return at;
+}
+
 }  // namespace
 
 bool is_allowed_at_service(const MachinePlan& plan, const CallFaultOfPlan& pair) {
@@ -32,7 +45,10 @@ bool is_allowed_at_service(const MachinePlan& plan, const CallFaultOfPlan& pair)
   const Nodes machines = plan.machines_of(callee);
   if (!plan.model.restarts || without(machines, plan.model.spared) != machines) return false;
   if (pair.action == CallAction::Move) return may_move(plan, callee);
-  const bool is_outage = pair.action == CallAction::ShortOutage || pair.action == CallAction::LongOutage;
+  // It aborts no test, so no left-over data can excuse a later failure.
+  const bool is_control =
+      pair.action == CallAction::IdleOutage && std::ranges::any_of(plan.scenario.machines, is_suite);
+  const bool is_outage = pair.action == CallAction::ShortOutage || pair.action == CallAction::LongOutage || is_control;
   return is_outage && callee.is_managed && plan.has_call_kind(OutageFault::about.name);
 }
 
@@ -41,17 +57,11 @@ void add_service_fault(MachinePlan& plan, const CallFaultOfPlan& pair) {
   const Nodes machines = plan.machines_of(callee);
   for (const std::string_view kind : {ResetFault::about.name, OutageFault::about.name, MoveFault::about.name})
     plan.model.only.emplace_back(kind);
-  if (pair.action == CallAction::CloseIdle) {  // no request is under way in the longest gap between two responses
-    const std::vector<Time>& answers = plan.activity.answers;
-    Time at = plan.ready;
-    Duration longest_gap{};
-    for (std::size_t i = 1; i < answers.size() && answers[i - 1] < plan.last_beginning; ++i)
-      if (answers[i - 1] >= plan.ready && answers[i] - answers[i - 1] > longest_gap) {
-        longest_gap = answers[i] - answers[i - 1];
-        at = in_whole_milliseconds(answers[i - 1] + std::min(longest_gap / 2, plan.tenth()));
-      }
-    return plan.add_at({at}, {}, ResetFault{machines, plan.machines_of(plan.group_named(pair.call.caller)), true});
-  }
+  if (pair.action == CallAction::CloseIdle)
+    return plan.add_at({idle_moment(plan)}, {},
+                       ResetFault{machines, plan.machines_of(plan.group_named(pair.call.caller)), true});
+  if (pair.action == CallAction::IdleOutage)
+    return plan.add_at({idle_moment(plan)}, short_outage, OutageFault{machines});
   // A workload first shows that the service works. A suite has shown that, and its second run is short.
   const bool has_suite = std::ranges::any_of(plan.scenario.machines, is_suite);
   const Time at = has_suite ? plan.ready : in_whole_milliseconds(plan.ready + plan.tenth());

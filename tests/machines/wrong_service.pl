@@ -2,6 +2,7 @@
 use Socket;
 
 my ($kind, @arguments) = @ARGV;
+my $user = $arguments[0] eq 'new' ? $$ : 'ann';
 $SIG{PIPE} = 'IGNORE';
 
 sub pause { select undef, undef, undef, $_[0] // 99 }
@@ -25,7 +26,7 @@ sub connection {
 
 sub status_of {
   my $api = connection('api', 80) or return 0;
-  syswrite $api, "$_[0] /users/ann HTTP/1.1\r\n\r\n";
+  syswrite $api, "$_[0] /users/$user HTTP/1.1\r\n\r\n";
   sysread $api, my $response, 99;
   return (split ' ', $response)[1];
 }
@@ -45,6 +46,11 @@ my %kinds = (
   closes => sub { with_database sub { close $_[0] } },
   reopens => sub { with_database sub { close $_[0]; pause 3; $_[0] = listener(80) } },
   metrics => sub { my @ports = (listener(9100), is_restart() || listener(80)); pause },
+  falters => sub { my @ports = (listener(9100), listener(80)); if (is_restart()) { pause $arguments[0] // 0.1; pop @ports } pause },
+  stalls => sub { my $service = listener(80); is_restart() and pause; while (accept my $client, $service) { } },
+  accepts => sub { my $service = listener(80); while (accept my $client, $service) { } },
+  occupied => sub { my $service = listener(80); accept my $client, $service; pause },
+  knocks => sub { while (1) { connection('api', 80); pause 0.5 } },
   moves => sub { my $service = listener(is_restart() ? 81 : 80); pause },
   udp => sub { my $service = is_restart() || listener(53, SOCK_DGRAM); pause },
   ephemeral => sub { my @ports = (listener(80), listener(0)); pause },
@@ -65,6 +71,21 @@ my %kinds = (
       sysread $client, my $request, 99;
       pause 0.1;
       my $status = $stuck || ($request =~ /^POST/ ? (mkdir('ann') ? 201 : $arguments[0]) : rmdir('ann') ? 200 : 404);
+      syswrite $client, "HTTP/1.1 $status X\r\nContent-Length: 0\r\n\r\n";
+    }
+  },
+  echoes => sub {
+    my $service = listener(80);
+    while (accept my $client, $service) { syswrite $client, $_ while sysread $client, $_, 99 }
+  },
+  # Never reconnects to its database, and then refuses requests as it would for a duplicate.
+  stale => sub {
+    pause 0.1;
+    my ($service, $db) = (listener(80), connection('db', 80));
+    while (accept my $client, $service) {
+      sysread $client, my $request, 99;
+      my $is_stored = syswrite($db, "put\n") && sysread $db, my $response, 99;
+      my $status = !$is_stored ? 409 : $request =~ /^POST/ ? 201 : 200;
       syswrite $client, "HTTP/1.1 $status X\r\nContent-Length: 0\r\n\r\n";
     }
   },
