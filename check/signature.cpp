@@ -93,7 +93,7 @@ std::string cause_of_end(std::string_view text, std::string_view frames) {
   const std::string_view type = exception.substr(0, exception.find_first_of(": "));
   if (!type.empty() && !type.contains("Assertion")) {  // what its message quotes is data
     const std::string_view message = exception.substr(std::min(type.size() + 1, exception.size()));
-    const std::string words = lasting_words(message.substr(0, message.find_first_of("'\"")));
+    const std::string words = lasting_words(message.substr(0, std::min(message.find(" '"), message.find('"'))));
     return std::string(type) + (words.empty() ? "" : ": " + words);
   }
   const std::string_view statement = text_between(frames, "    assert ", "  File ");  // Python

@@ -19,9 +19,10 @@ constexpr std::int64_t free_clock_rounds = 2000;
 constexpr Duration growth_of_clock_round = 200ns;
 constexpr std::int64_t notable_rounds = 1000;
 constexpr Duration shortest_polling_pause = 100us;  // each pause is an event of the run, so shorter ones are combined
-constexpr long calls_that_read_files[] = {SYS_open,  SYS_openat, SYS_read,  SYS_pread64, SYS_close,     SYS_fstat,
-                                          SYS_statx, SYS_lseek,  SYS_ioctl, SYS_fcntl,   SYS_newfstatat};
-constexpr int most_calls_to_read_file = 12;
+constexpr long calls_that_read_files[] = {SYS_open,       SYS_openat, SYS_read,  SYS_pread64, SYS_close,
+                                          SYS_fstat,      SYS_statx,  SYS_lseek, SYS_ioctl,   SYS_fcntl,
+                                          SYS_newfstatat, SYS_dup2,   SYS_dup3};
+constexpr int most_calls_to_read_file = 24;
 
 }  // namespace
 

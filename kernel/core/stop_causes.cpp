@@ -66,7 +66,7 @@ void note_needed_features(Kernel& kernel) {
   for (const MachineOutput::Text& line : kernel.output.texts) {
     const auto says = [&](const char* text) { return strcasestr(line.text.c_str(), text) != nullptr; };
     if (says("fallback") || says("falling back") || says("fall back")) continue;
-    const bool names_other_way = says(", using ") || says("; using ") || says("instead");
+    const bool names_other_way = says(", using ") || says("; using ") || says("instead") || says("disabl");
     const bool names_enosys = (says("Function not implemented") || says("ENOSYS")) && !names_other_way;
     if (names_enosys && !causes.last_absent_syscall.empty()) note_need_of(kernel, causes.last_absent_syscall);
     for (const std::string& feature : kernel.missing_features)

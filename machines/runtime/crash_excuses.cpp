@@ -13,6 +13,7 @@ namespace faultline {
 void MachineStep::note_received(const nodes::Packet& packet) {
   using Kind = nodes::Packet::Kind;
   if (packet.kind == Kind::Syn) computer_.was_called = true;
+  if (state_.suite.run && packet.kind == Kind::Data) state_.suite.requests.see_received(packet.bytes);
   if (packet.kind != Kind::Data && packet.kind != Kind::Datagram && packet.kind != Kind::Syn) return;
   const MachineGroup& sender = group_of_process(scenario(), process_at_address(packet.from));
   if (packet.kind == Kind::Syn) {  // a gateway is a client too
@@ -33,15 +34,16 @@ void MachineStep::note_sent(const nodes::Packet& packet) {
   if (state_.suite.run && !packet.bytes.empty() && !packet.bytes.starts_with("GET /") &&
       !packet.bytes.starts_with("HEAD /"))
     state_.suite.run->may_have_written = true;
-  if (state_.suite.run && packet.kind == nodes::Packet::Kind::Data) state_.suite.requests.see(packet.bytes);
+  if (state_.suite.run && packet.kind == nodes::Packet::Kind::Data) state_.suite.requests.see_sent(packet.bytes);
   if (packet.kind != nodes::Packet::Kind::Syn || state_.startup.has_called_server) return;
   state_.startup.has_called_server = !group_of_process(scenario(), process_at_address(packet.to)).is_client;
 }
 
 bool MachineStep::is_crash(const MachinePrograms::Running& ended, int status) const {
   if (has_stopped_for_fault(ended, status)) return false;
-  // A script may survive the error of a child, but a pipeline also hides the exit code of a server.
-  const bool may_have_died = status != 0 || (computer_.has_listened && ended.errors.ends_with_bug);
+  // A script may survive the error of a child, but a pipeline also hides the exit code of its program.
+  const bool is_main = role_of_command(group_, ended.command) == CommandRole::Main;
+  const bool may_have_died = status != 0 || (is_main && ended.errors.ends_with_bug);
   if (may_have_died && ended.errors.shows_bug(status, time_of_run())) return true;
   return ended.errors.explains(status, time_of_run()) ? !awaits_dependency() : WIFSIGNALED(status);
 }

@@ -82,8 +82,8 @@ struct MachinePrograms {
       bool is_after_recovery;
       std::uint32_t signals = 0;  ///< that it has got, because it is overdue
       bool has_used_server = false;
-      bool may_have_written = false;      ///< it has sent something other than a GET or HEAD request
-      bool has_repeated_request = false;  ///< set at its end
+      bool may_have_written = false;   ///< it has sent something other than a GET or HEAD request
+      bool may_have_met_data = false;  ///< set at its end
     };
     struct Usual {
       Duration length;

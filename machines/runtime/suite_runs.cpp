@@ -130,7 +130,7 @@ bool MachineStep::may_data_explain_failure(const rpc::CallErrors& errors) const 
   if (!rpc::CallErrors::find_unusual(errors.unavailable, usual.unavailable).empty()) return false;
   auto refusals = errors.others;
   std::erase_if(refusals, [](const auto& error) { return !error.first.contains(" got 4"); });
-  if (!suite.run->has_repeated_request && rpc::CallErrors::find_unusual(refusals, usual.others).empty()) return false;
+  if (!suite.run->may_have_met_data && rpc::CallErrors::find_unusual(refusals, usual.others).empty()) return false;
   if (rpc::CallErrors::find_unusual(errors.of_server, usual.of_server).empty()) return true;
   const EquipmentOfRun& run = *ctx_.step().equipment;
   std::optional<Time> last_exchange;
@@ -193,7 +193,7 @@ MachineStep::SuiteResult MachineStep::read_suite_result(int status, const std::s
 bool MachineStep::end_suite_run(int status, const std::string& last_words) {
   MachinePrograms::Suite& suite = state_.suite;
   MachinePrograms::Suite::Run& run = suite.run.value();
-  run.has_repeated_request = suite.requests.end_run();
+  run.may_have_met_data = suite.requests.end_run();
   const SuiteResult result = read_suite_result(status, last_words);
   MachineReport::SuiteEnded end{SuiteOutcome::Excused, run.began, result.how, result.failed};
   end.has_passed_test = !result.passed.empty();

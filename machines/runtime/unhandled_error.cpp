@@ -119,7 +119,9 @@ void UnhandledErrorWatch::see(std::string_view line, bool begins_write, Time now
   line = without_border(line);
   if (line.ends_with("Traceback (most recent call last):") || line.starts_with("Exception in thread ")) bug_at.reset();
   if (!line.empty() && line.find_first_of(" \t") != 0) {
-    ends_with_bug = names_programming_error(line);
+    ends_with_bug = names_programming_error(line) || (is_in_handler && line.starts_with("ValueError: "));
+    is_in_handler =
+        line.starts_with("During handling of the above") || (is_in_handler && line.starts_with("Traceback"));
     if (ends_with_bug) bug_at = now;
   }
   // A handler in the outermost frame prints the same frames, but `logging` writes its message together with them.

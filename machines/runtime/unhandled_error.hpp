@@ -23,6 +23,7 @@ struct UnhandledErrorWatch {
   bool begins_traceback = false;  ///< the last line did
   std::optional<Time> bug_at{};   ///< of the last line that named a programming error, such as a null pointer
   bool ends_with_bug = false;     ///< only stack frames have followed that line
+  bool is_in_handler = false;     ///< Python is printing an exception that the handler of another one has raised
 
   /// `begins_write`: no other line precedes it in the same write.
   void see(std::string_view line, bool begins_write, Time now);

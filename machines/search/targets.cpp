@@ -35,7 +35,7 @@ TargetDescription describe_commands() {
   target.why_idle = why_machines_are_idle;
   target.why_missed = why_servers_were_missed;
   target.merge_activity = add_new_kinds_of_moment;
-  target.title = [](const Scenario& scenario) { return scenario.name; };
+  target.title = [](const Scenario& scenario) { return scenario.machines.front().name; };
   return target;
 }
 

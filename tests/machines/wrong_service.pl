@@ -25,8 +25,9 @@ sub connection {
 }
 
 sub status_of {
+  my ($method, $name) = (@_, $user);
   my $api = connection('api', 80) or return 0;
-  syswrite $api, "$_[0] /users/$user HTTP/1.1\r\n\r\n";
+  syswrite $api, "$method /users/$name HTTP/1.1\r\n\r\n";
   sysread $api, my $response, 99;
   return (split ' ', $response)[1];
 }
@@ -89,5 +90,5 @@ my %kinds = (
       syswrite $client, "HTTP/1.1 $status X\r\nContent-Length: 0\r\n\r\n";
     }
   },
-  tests => sub { exit !(status_of('POST') == 201 && status_of('DELETE') == 200) });
+  tests => sub { $user eq 'ann' or status_of('GET', 'health'); exit !(status_of('POST') == 201 && status_of('DELETE') == 200) });
 $kinds{$kind}->();
