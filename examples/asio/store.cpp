@@ -37,7 +37,11 @@ class Words {
   /// The leading newline terminates a line that a power loss has torn, and the dot marks a complete word.
   void add(const std::string& word) {
     const std::string line = "\n" + word + ".\n";
-    if (write(file_, line.data(), line.size()) != std::ssize(line)) fail();
+    for (std::string_view rest = line; !rest.empty();) {
+      const ssize_t written = write(file_, rest.data(), rest.size());
+      if (written < 0) fail();
+      rest.remove_prefix(static_cast<std::size_t>(written));
+    }
     sync();
     all_.insert(word);
   }
