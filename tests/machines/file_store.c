@@ -48,7 +48,8 @@ static void save_files(void) {
   char name[32] = "state";
   if (is("listing")) sprintf(name, "v%08d", count);
   const int file = checked(open(is("truncate") ? name : "new", O_WRONLY | O_CREAT | O_TRUNC, 0644));
-  if (write(file, members, count * sizeof(long)) != count * sizeof(long)) exit(1);
+  for (size_t done = 0; done < count * sizeof(long);)
+    done += checked(write(file, (const char*)members + done, count * sizeof(long) - done));
   if (!is("no-file-sync")) checked(fsync(file));
   close(file);
   if (is("unlink")) unlink(name);
