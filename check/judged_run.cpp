@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "check/assumptions.hpp"
+#include "check/control_run.hpp"
 #include "check/downgrades.hpp"
 #include "check/forgetful.hpp"
 #include "check/marks_of_machines.hpp"
@@ -26,7 +27,9 @@ JudgedRun::~JudgedRun() = default;
 namespace {
 
 /// Collects the results of a run that has ended, and judges it.
-template <class Run> JudgedRun judge_ended(const Run& run, Judge& judge, bool plan) {
+template <class Run>
+JudgedRun judge_ended(const Run& run, const Scenario& scenario, const Deployment& deployment, Judge& judge,
+                      const JudgedRunOptions& options) {
   JudgedRun result;
   result.ended = *run.ended();
   result.failure = run.failure();
@@ -36,14 +39,16 @@ template <class Run> JudgedRun judge_ended(const Run& run, Judge& judge, bool pl
   result.digest = run.digest();
   result.marks = judge.marks();
   result.fault_effects = run.fault_effects();
-  if (plan) {
+  if (options.plan) {
     result.faults = run.faults();
     result.plan = run.resolved();
   }
   const std::vector<const Simulator*> parts = parts_of(run);  // one for all processes, or one for each
   judge.show_restarted(
       [&](ProcessId p) -> const Process& { return parts[parts.size() > 1 ? index(p) : 0]->process(p); }, result.facts);
+  result.facts.without_faults = control_on_demand(scenario, deployment, options, result);
   result.findings = judge.finish(result.facts);
+  result.facts.without_faults = nullptr;
   const bool is_complete = result.ended == EndReason::Until || result.ended == EndReason::Quiescent;
   if (!is_complete) excuse_unfinished(result.findings);
   return result;
@@ -186,7 +191,7 @@ class Extension {
                          .stop = options_.stop};
     return with_run(scenario_, deployment_, how, [&](auto& run) {
       for (std::uint64_t done = 1; run.step(); ++done) finish_event(run, done, options_);
-      return judge_ended(run, judge, false);
+      return judge_ended(run, scenario_, deployment_, judge, {.plan = false, .stop = options_.stop});
     });
   }
   /// The finding on the same property of the same module.
@@ -324,7 +329,7 @@ JudgedRun run_to_its_end(const Scenario& scenario, const Deployment& deployment,
     const std::vector<const Simulator*> parts = parts_of(run);
     for (std::uint32_t p = 0; options.at_end && p < scenario.processes.count; ++p)
       options.at_end(*parts[parts.size() > 1 ? p : 0], ProcessId{p});
-    return judge_ended(run, judge, options.plan);
+    return judge_ended(run, scenario, deployment, judge, options);
   });
   if (options.after) options.after(judge);
   return result;
@@ -364,7 +369,7 @@ JudgedReplay judged_replay(const Scenario& scenario, Deployment deployment, std:
   ReplayJudge observer(judge);
   JudgeAndSink both(observer, options.sink);
   const RunOptions how{.sink = options.sink, .observer = both.observer(), .layers = judge.wants_layers()};
-  Replay replay(scenario, std::move(deployment), std::move(recordings), how);
+  Replay replay(scenario, deployment, std::move(recordings), how);
   if (options.before)
     for (const Simulator* part : replay.parts()) options.before(*part);
   for (std::uint64_t steps = 0; replay.step(); ++steps) {
@@ -374,7 +379,7 @@ JudgedReplay judged_replay(const Scenario& scenario, Deployment deployment, std:
   JudgedReplay result{{}, replay.divergence(), {}};
   if (result.divergence) return result;
   result.schedule = replay.schedule();
-  result.run = judge_ended(replay, judge, true);
+  result.run = judge_ended(replay, scenario, deployment, judge, {});
   apply_downgrades(DowngradeStage::Result, result.run.findings,
                    {.was_serving_at_recording_end = observer.was_serving_at_end(result.run.facts)});
   if (options.after) options.after(judge);

@@ -66,7 +66,7 @@ void ComputerOfGroup::give_up(Context& ctx, const std::string& why) {
 }
 
 void ComputerOfGroup::note_serving() {
-  if (spans_.empty() || spans_.back().to) spans_.push_back({.from = run().now()});
+  if (spans_.empty() || spans_.back().to) spans_.push_back({.from = run().now(), .process = process_});
 }
 
 void ComputerOfGroup::end_span(bool was_stopped) {

@@ -158,6 +158,7 @@ template <class Port> class MachineChecker final : public Checker {
   const MachineHistory* machine_history() const override { return history_.machine_history(); }
 
   Tally finish(const RunFacts& run) override {
+    for (auto& [p, machine] : machines_) excuse_finished_job(p, machine, run);
     if (!are_clients && down_.empty() && run.fair && !run.has_lasting_fault) judge_final_outages(run);
     for (const auto& [p, machine] : machines_) judge_end_of_run(p, machine, run);
     if (are_clients) history_.finish(run, tally_);
@@ -292,13 +293,22 @@ template <class Port> class MachineChecker final : public Checker {
                                                                                                            : nullptr;
   }
 
-  static const ClosedPort* find_closed_port(ProcessId p, const RunFacts& run) {
-    const auto found = std::ranges::find(run.closed_ports, p, &ClosedPort::process);
-    return found == run.closed_ports.end() ? nullptr : &*found;
+  /// A server that has exited with 0 need not serve again if it also exits without faults.
+  void excuse_finished_job(ProcessId p, Seen& machine, const RunFacts& run) const {
+    const auto runs = [&](const ServerSpan& span) { return span.process == p && !span.to; };
+    const bool has_exited = machine.unfinished == 0 && std::ranges::none_of(run.server_spans, runs);
+    if (!has_exited || down_.contains(p) || (!machine.healthy_at && !machine.must_serve_again)) return;
+    if (std::ranges::any_of(run.without_faults().server_spans, runs)) return;
+    machine.awaited.clear();
+    machine.must_serve_again = false;
+    machine.healthy_at = machine.must_listen_since = std::nullopt;
   }
 
-  static std::string advice_on_exit(const Seen& machine) {
-    return machine.unfinished == 0 ? R"(; its commands exited with 0, which "must_finish" allows)" : "";
+  static const ClosedPort* find_closed_port(ProcessId p, const RunFacts& run) {
+    const auto found = std::ranges::find_if(run.closed_ports, [&](const ClosedPort& port) {
+      return port.process == p && run.without_faults().serving_ports.contains({p, port.name});
+    });
+    return found == run.closed_ports.end() ? nullptr : &*found;
   }
 
   /// Requires that all faults are over. The oldest crash loop comes first, because it may cause the other outages.
@@ -310,7 +320,6 @@ template <class Port> class MachineChecker final : public Checker {
     };
     for (const auto& [p, machine] : machines_) {
       if (machine.has_failed) continue;
-      const ClosedPort* const port = find_closed_port(p, run);
       if (const FailedRun* first = find_crash_loop(machine, run))
         outages.emplace(first->record,
                         Violation{default_checks::keeps_failing,
@@ -328,10 +337,10 @@ template <class Port> class MachineChecker final : public Checker {
                                               {machine.name, *machine.healthy_at, run.end,
                                                machine.awaited.empty() ? "its health check to end" : machine.awaited},
                                               cause_on_machine(machine.name, "is unhealthy", machine.awaited)});
-      else if (port && is_overdue(port->since))
+      else if (const ClosedPort* port = find_closed_port(p, run); port && is_overdue(port->since))
         outages.emplace(UINT64_MAX, Violation{default_checks::never_serves,
-                                              "{} of {} stopped accepting at {}, and at {} it still did not{}",
-                                              {port->name, machine.name, port->since, run.end, advice_on_exit(machine)},
+                                              "{} of {} stopped accepting at {}, and at {} it still did not",
+                                              {port->name, machine.name, port->since, run.end},
                                               cause_on_machine(machine.name, "does not open", "", port->name)});
     }
     for (const auto& [record, violation] : outages)
@@ -351,7 +360,8 @@ template <class Port> class MachineChecker final : public Checker {
       return " had not started";
     if (!machine.missing_text.empty()) return " had never logged \"" + machine.missing_text + "\"";
     if (is_up && machine.must_serve_again) return R"( had neither listened nor logged "ready" since its last start)";
-    if (const ClosedPort* port = find_closed_port(p, run); is_up && port) return " had not reopened " + port->name;
+    if (const ClosedPort* port = is_up && !machine.has_failed ? find_closed_port(p, run) : nullptr)
+      return " had not reopened " + port->name;
     if (machine.is_upgrading) return " had not started the commands of its upgrade";
     return machine.unfinished_finals > 0 ? " had not finished its final commands" : "";
   }

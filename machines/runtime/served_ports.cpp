@@ -9,8 +9,6 @@
 namespace faultline {
 
 void ServedPorts::change(std::set<nodes::OpenPort> ports, Time now, std::uint64_t faults) {
-  constexpr Duration shortest_service = std::chrono::milliseconds(250);  // a port that only a start uses closes sooner
-  constexpr Duration longest_start = std::chrono::seconds(2);
   const std::set<nodes::OpenPort> before = std::exchange(open_, std::move(ports));
   const auto has_met_fault = [&](const nodes::OpenPort& port) { return all_.at(port).faults < faults; };
   const bool is_late = std::ranges::any_of(before, has_met_fault) ||
@@ -18,14 +16,7 @@ void ServedPorts::change(std::set<nodes::OpenPort> ports, Time now, std::uint64_
   for (const nodes::OpenPort& port : before) {
     if (open_.contains(port)) continue;
     History& history = all_.at(port);
-    const Duration served = now - history.since;
-    if (has_met_fault(port) && !history.is_required && served >= shortest_service) {
-      history.is_required = true;
-      history.served = served;
-    } else if (!has_met_fault(port) && !open_.empty() && !history.has_accepted && served >= history.served &&
-               served < longest_start) {
-      history.is_required = false;  // the fault had interrupted a start that uses it
-    }
+    history.is_required = history.is_required || has_met_fault(port);
     history.queued_since.reset();
     history.since = now;
   }
@@ -37,15 +28,11 @@ void ServedPorts::change(std::set<nodes::OpenPort> ports, Time now, std::uint64_
   }
 }
 
-void ServedPorts::see_load(const nodes::OpenPort& port, const nodes::ListenerLoad& load, Time now,
-                           std::uint64_t faults) {
+void ServedPorts::see_load(const nodes::OpenPort& port, const nodes::ListenerLoad& load, Time now) {
   History& history = all_.at(port);
   history.has_accepted = history.has_accepted || load.accepted > 0;
   if (std::exchange(history.accepted, load.accepted) != load.accepted || !load.has_queue) history.queued_since.reset();
-  if (load.has_queue && !history.queued_since) {
-    history.queued_since = now;
-    history.is_queue_after_fault = faults > 0;
-  }
+  if (load.has_queue && !history.queued_since) history.queued_since = now;
 }
 
 bool ComputerOfGroup::must_stay_up() const {
@@ -56,8 +43,7 @@ void ComputerOfGroup::watch_ports() {
   if (!must_stay_up() || has_finished) return;
   std::set<nodes::OpenPort> open = machine().open_ports();
   for (const nodes::OpenPort& port : ports.open())
-    if (!port.is_udp && open.contains(port))
-      ports.see_load(port, machine().load_of_tcp_port(port.number), run().now(), run().faults_so_far().count);
+    if (!port.is_udp && open.contains(port)) ports.see_load(port, machine().load_of_tcp_port(port.number), run().now());
   if (open == ports.open()) return;
   const auto has_finals = [](const MachineGroup& group) { return !group.final_commands.empty(); };
   const bool may_be_shut_down = !has_lost_programs && run().now() >= run().phases().final_phase &&
@@ -83,11 +69,12 @@ void ComputerOfGroup::add_closed_ports(RunFacts& facts) const {
   const bool judges_queues = std::ranges::none_of(run().scenario().machines, judges_service);
   for (const auto& [port, history] : ports.all()) {
     const std::string name = (port.is_udp ? "UDP port " : "TCP port ") + std::to_string(port.number);
-    if (history.is_required && !ports.open().contains(port) && !has_port_moved(port))
+    const bool is_stalled = judges_queues && history.has_accepted && history.queued_since &&
+                            run().now() - *history.queued_since >= longest_queueing;
+    if (is_stalled) facts.closed_ports.push_back({process_, name, *history.queued_since});
+    else if (ports.open().contains(port)) facts.serving_ports.emplace(process_, name);
+    else if (history.is_required && !has_port_moved(port))
       facts.closed_ports.push_back({process_, name, history.since});
-    else if (judges_queues && history.has_accepted && history.queued_since &&
-             run().now() - *history.queued_since >= longest_queueing && history.is_queue_after_fault)
-      facts.closed_ports.push_back({process_, name, *history.queued_since});
   }
 }
 

@@ -1,7 +1,7 @@
 // served_ports.hpp: the ports that a server must open again after the last fault.
 //
-// A port is required once it has been open while a fault began. Without a fault, a server is free to close it. A port
-// that has accepted connections must also accept those that wait.
+// A port is required once it has been open while a fault began. A port that has accepted connections must also accept
+// those that wait. The checker blames a server only for a port that serves until the end of a run without faults.
 #pragma once
 #include <map>
 #include <optional>
@@ -18,11 +18,9 @@ class ServedPorts {
     std::uint64_t faults = 0;  ///< that had begun when it was last opened
     bool is_required = false;
     bool is_late = false;  ///< a running server first opened it after a fault, as a new leader does
-    Duration served{};     ///< how long it had been open when it became required
     bool has_accepted = false;
     std::uint64_t accepted = 0;          ///< as in the last ListenerLoad
     std::optional<Time> queued_since{};  ///< connections have waited since then, and none was accepted
-    bool is_queue_after_fault = false;
   };
 
   const std::set<nodes::OpenPort>& open() const { return open_; }
@@ -30,7 +28,7 @@ class ServedPorts {
   /// Replaces open(). `faults` have begun so far.
   void change(std::set<nodes::OpenPort>, Time now, std::uint64_t faults);
   /// For a port of open().
-  void see_load(const nodes::OpenPort&, const nodes::ListenerLoad&, Time now, std::uint64_t faults);
+  void see_load(const nodes::OpenPort&, const nodes::ListenerLoad&, Time now);
 
  private:
   std::set<nodes::OpenPort> open_;

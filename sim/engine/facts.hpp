@@ -1,5 +1,6 @@
 // facts.hpp: the results of a run: whether it kept the assumptions of the system model, and how often things happened.
 #pragma once
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -30,7 +31,7 @@ struct MissingFeature {
   std::uint64_t record = 0;  ///< position in the trace of the first request
 };
 
-/// A port that a server must open again, and that is closed at the end of the run.
+/// A port that was open during a fault, and that is closed or leaves its connections waiting at the end of the run.
 struct ClosedPort {
   ProcessId process{};
   std::string name{};  ///< such as "TCP port 80"
@@ -54,6 +55,7 @@ struct ServerSpan {
   Time from{};
   std::optional<Time> to{};  ///< nothing: they still ran at the end
   bool was_stopped = false;  ///< they did not end by themselves, but by a kill, a crash or a gap
+  ProcessId process{};
 };
 
 /// A thread of a command that must finish, and that has not finished at the end of the run.
@@ -133,6 +135,9 @@ struct RunFacts {
   bool has_lasting_fault{};  ///< a fault that lasts, such as a loss or a full disk, has begun and has not ended
   std::vector<MissingFeature> missing_features{};
   std::vector<ClosedPort> closed_ports{};
+  std::set<std::pair<ProcessId, std::string>> serving_ports{};  ///< at the end, by ClosedPort::name
+  /// The facts of the control run (check/control_run.hpp). It is set only while the checkers finish.
+  std::function<const RunFacts&()> without_faults{};
   /// Each binary or script that a machine executed: its path on the machine, and the host file behind it.
   std::set<std::pair<std::string, std::string>> programs{};
   std::vector<DiskLoss> disk_losses{};  ///< in the order in which they happened

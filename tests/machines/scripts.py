@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 import traceback
 from collections.abc import Callable
 from typing import Any
@@ -101,10 +102,12 @@ def run_tests(names: Json) -> None:
     failed = []
     for name in selected:
         print(name, flush=True)
+        began = time.monotonic()
         try:
             names[name]()
         except Exception:
             traceback.print_exc()
             failed.append(name)
+        print(f"  {time.monotonic() - began:.1f} s")
     if failed:
         sys.exit("failed: " + ", ".join(failed))

@@ -56,6 +56,8 @@ my %kinds = (
   udp => sub { my $service = is_restart() || listener(53, SOCK_DGRAM); pause },
   ephemeral => sub { my @ports = (listener(80), listener(0)); pause },
   bootstraps => sub { my @ports = (listener(80), listener(81)); pause 0.5; pop @ports; pause },
+  job => sub { my $service = listener(80); pause 3 },
+  resumes => sub { is_restart() and exit; my $service = listener(80); pause $arguments[0] },
   leads => sub { my @ports = listener(80); pause $arguments[0]; is_restart() or push @ports, listener(2888); pause },
   # The first start handles the result of its write, and runs the given code after the given time.
   writes => sub {
