@@ -22,8 +22,8 @@ std::string text_without_start(Fault fault) {
   return to_json(fault);
 }
 
-/// The plan does not record "every". Any two times are evenly spaced, so two faults count only if their triggers have
-/// time windows, as "every" gives them.
+/// "every" is short for faults at equal intervals, and saved scenarios spell those out. Any two times are evenly
+/// spaced, so two faults count only if their triggers have time windows, as "every" gives them.
 bool is_periodic_fault(const std::vector<Fault>& plan, const std::vector<std::size_t>& lines) {
   const Fault& first = plan[lines.front()];
   const std::size_t fewest = first.when && first.when->latest ? 2 : 3;
@@ -65,7 +65,7 @@ void require_plan_to_happen(const Scenario& scenario, JudgedRun& run) {
   const bool is_complete = run.ended == EndReason::Until || run.ended == EndReason::Quiescent;
   if (!is_complete || verdict(run.findings) == Verdict::Violated) return;
   std::vector<std::string> misses = describe_misses_of_run(scenario, run);
-  if (misses.empty() || is_generated_or_failure(scenario)) return;
+  if (misses.empty() || reproduces_failure(scenario)) return;
   run.findings.push_back({.port = "Scenario",
                           .check = std::string(check_of_plan),
                           .kind = PropertyKind::Safety,
@@ -74,10 +74,8 @@ void require_plan_to_happen(const Scenario& scenario, JudgedRun& run) {
                           .text = join_misses(std::move(misses))});
 }
 
-/// The name is a part of the file format, because every release has given it to generated scenarios.
-bool is_generated_or_failure(const Scenario& s) {
-  return expects_violation(s.expect) || s.unconfirmed || !s.schedule.events.empty() || !s.host.files.empty() ||
-         s.name.starts_with(s.protocol.algorithm + ", seed ");
+bool reproduces_failure(const Scenario& s) {
+  return expects_violation(s.expect) || s.unconfirmed || !s.schedule.events.empty() || !s.host.files.empty();
 }
 
 bool has_fault_begun(const Fault& fault, const FaultReport& report) {

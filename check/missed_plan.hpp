@@ -15,9 +15,8 @@ inline constexpr std::string_view check_of_plan = "HAPPENED";
 /// JudgedRunOptions::plan.
 void require_plan_to_happen(const Scenario&, JudgedRun&);
 
-/// Did Faultline generate the scenario, or does it reproduce a failure? A fix may rightly keep its faults from
-/// beginning.
-bool is_generated_or_failure(const Scenario&);
+/// A fix may rightly keep the faults of such a scenario from beginning.
+bool reproduces_failure(const Scenario&);
 
 /// A fault that selects messages or a branch begins with its first match.
 bool has_fault_begun(const Fault&, const FaultReport&);

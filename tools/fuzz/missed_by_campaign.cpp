@@ -38,7 +38,7 @@ void note_what_campaign_missed(const FuzzTarget& target, FuzzReport& report) {
   const bool has_own_rule = describe_target(target).why_missed != nullptr;
   if (!has_own_rule && !report.tried.has_random_fault)
     misses.emplace_back("no run had a random fault; use more runs, or a fault model that allows some");
-  if (target.scenario && !is_generated_or_failure(*target.scenario))
+  if (target.scenario && !reproduces_failure(*target.scenario))
     std::ranges::move(describe_misses_of_campaign(target, report), std::back_inserter(misses));
   report.missed_servers = join_misses(std::move(misses));
 }
