@@ -1,7 +1,6 @@
 #include "check/crdt_values.hpp"
 
 #include "check/goals.hpp"
-#include "check/update_numbers.hpp"
 
 namespace faultline::crdt {
 namespace {
@@ -89,7 +88,8 @@ bool ValueJudge::choose_model(const Observation& o, const Payload& value) {
 bool ValueJudge::gives_number_twice(const Observation& o, std::uint64_t number) {
   Client& client = clients_[index(o.process)];
   if (!client.may_lack_own || client.waiting.empty()) return false;
-  if (!reuses_update_number(number, client.updates.last(), client.waiting.back().at != o.at)) return false;
+  const bool may_be_merge = client.waiting.back().at != o.at;  // which brings back its old updates
+  if (may_be_merge || number == 0 || number > client.updates.last()) return false;
   if (is_forgotten(client, number)) return true;
   is_over_ = true;
   tally_.judged("VALUE");

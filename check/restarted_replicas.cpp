@@ -1,7 +1,6 @@
 #include "check/restarted_replicas.hpp"
 
 #include <algorithm>
-#include "check/update_numbers.hpp"
 
 namespace faultline::crdt {
 namespace {
@@ -63,7 +62,9 @@ void RestartedReplicas::changed(ProcessId p, const VersionVector& now, const Ver
   OwnUpdates& own = *replica.own;
   const std::uint64_t number = number_of(now, p);
   if (number >= own.count) own = {.old = 0, .count = own.count};
-  if (own.lacking_since && reuses_update_number(number, own.old, !includes(before, now))) own.seems_reused = true;
+  const bool has_merged = !includes(before, now);  // a correct replica then shows all its old updates before a new one
+  if (own.lacking_since && number > 0 && (number < own.old || (number == own.old && !has_merged)))
+    own.seems_reused = true;
 }
 
 void RestartedReplicas::ask_copy(ProcessId p, const Process& process, const VersionVector& seen, const RunFacts& run) {
