@@ -110,15 +110,22 @@ SpeltSecret spelling_of_secret(std::string_view secret, std::string_view text) {
   return done;
 }
 
-/// A packet may contain only the end of a secret.
-void star_ends_of_secret(std::string_view secret, std::string& bytes) {
-  if (secret.size() <= shortest_secret) return;
+/// Stars the longest common end of `part` and of the bytes before `end`, unless that is an ordinary value.
+void star_common_end(std::string_view part, std::string& bytes, std::size_t end) {
+  const auto before = std::string_view(bytes).substr(0, end) | std::views::reverse;
+  const std::size_t size = std::ranges::mismatch(before, part | std::views::reverse).in1 - before.begin();
+  if (is_secret("", part.substr(part.size() - size))) bytes.replace(end - size, size, size, '*');
+}
+
+/// A packet may continue a secret, up to the end of either.
+void star_later_parts(std::string_view secret, std::string& bytes) {
+  if (secret.size() <= shortest_secret || bytes.size() < shortest_secret) return;
   const std::string_view end = secret.substr(secret.size() - shortest_secret);
-  for (std::size_t at = bytes.find(end); at != std::string::npos; at = bytes.find(end, at + 1)) {
-    const auto before = std::string_view(bytes).substr(0, at + end.size()) | std::views::reverse;
-    const std::size_t size = std::ranges::mismatch(before, secret | std::views::reverse).in1 - before.begin();
-    if (is_secret("", secret.substr(secret.size() - size))) bytes.replace(at + end.size() - size, size, size, '*');
-  }
+  for (std::size_t at = bytes.find(end); at != std::string::npos; at = bytes.find(end, at + 1))
+    star_common_end(secret, bytes, at + end.size());
+  const std::string last = bytes.substr(bytes.size() - shortest_secret);
+  for (std::size_t at = secret.find(last); at != std::string::npos; at = secret.find(last, at + 1))
+    star_common_end(secret.substr(0, at + last.size()), bytes, bytes.size());
 }
 
 }  // namespace
@@ -219,7 +226,7 @@ std::string SecretFilter::masked(std::string_view text) const {
 std::string SecretFilter::starred(std::string_view bytes) const {
   std::string out(bytes);
   for (const Match& match : matches_in(bytes, true)) out.replace(match.at, match.size, match.size, '*');
-  for (const Secret& secret : by_first_byte_ | std::views::join) star_ends_of_secret(secret.bytes, out);
+  for (const Secret& secret : by_first_byte_ | std::views::join) star_later_parts(secret.bytes, out);
   return out;
 }
 
