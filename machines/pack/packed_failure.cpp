@@ -243,10 +243,15 @@ PackedContents pack_failure(Loaded loaded, const PackRequests& requests, const s
   const RunWithLookups original = run_with_lookups(loaded, stop);
   if (is_saved_failure(scenario) && !original.result.expected)
     throw std::runtime_error("the saved failure does not reproduce on this host; `run` shows what has changed");
+  const std::string whole_path = default_path_of_machines(scenario.host);
   scenario.host.path = used_search_path(scenario.host, original);
   scenario.host.files.clear();  // a missing one would bring back the shell's PATH
 
-  const RunWithLookups run = run_with_lookups(loaded, stop);
+  RunWithLookups run = run_with_lookups(loaded, stop);
+  if (run.result.digest != original.result.digest) {  // an entry below /tmp also makes the files of its package visible
+    scenario.host.path = whole_path;
+    run = run_with_lookups(loaded, stop);
+  }
   contents.withheld_files = find_withheld_files(scenario, run.result.facts, requests.files);
   DraftArchive archive{snapshot_members(run, contents)};
   point_at_snapshot(scenario, run.result, contents);
