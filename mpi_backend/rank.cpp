@@ -45,6 +45,7 @@ void Rank::run(const Scenario& scenario, Deployment deployment) {
 
   sleep_time_ = shortest_sleep;
   while (!agenda_.empty() && !has_failed_ && !stop_reason_) {
+    if (options_.stop != nullptr && *options_.stop) stop_reason_ = EndReason::Interrupted;
     const bool has_received = poll();
     resolve_targets();
     if (is_run_quiescent()) {

@@ -8,6 +8,7 @@
 // 3 s, the others do not wait for it any more, until they hear from it again. The lowest rank that is not silent is the
 // *coordinator*. It resolves the targets of faults such as `leader`, and it judges the run.
 #pragma once
+#include <atomic>
 #include <chrono>
 #include <limits>
 #include <optional>
@@ -31,6 +32,7 @@ struct RankOptions {
   /// From simulate_order(). The rank handles these batches at their simulated times, and waits for their messages.
   std::vector<Batch> order{};
   std::vector<ProcessId> processes_in_order{};  ///< of those batches; may be empty if the rank runs one process
+  const std::atomic<bool>* stop = nullptr;      ///< interrupts the run as a signal does
 };
 
 /// The batches of one process in a run in which no rank is ever late. Their envelopes have no bytes.

@@ -5,7 +5,8 @@ if(TARGET faultline-mpi)
   faultline_test(mpi mpi_backend)
   foreach(case partition finishes_early kill kill_first pause plan other_scenario unreadable_scenario too_many idle
       recovery cluster cluster_plan fuzz fuzz_kill fuzz_stop liars native follower events forgets kill_over_tcp
-      kill_late too_short machines saved_failures too_fine without_mpi shared shared_kill thousand cluster_shared)
+      kill_late too_short machines saved_failures too_fine without_mpi shared shared_kill thousand cluster_shared
+      time_limit)
     add_test(NAME mpi_${case} COMMAND ${CMAKE_CURRENT_LIST_DIR}/check ${case} $<TARGET_FILE:faultline-mpi>
       $<TARGET_FILE:faultline>)
     set_tests_properties(mpi_${case} PROPERTIES LABELS "slow;one_build" RESOURCE_LOCK mpi TIMEOUT 120

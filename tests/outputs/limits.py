@@ -1,5 +1,6 @@
 """Commands that must end soon: because of --for, a lock, or a limit on work. Each function gets a new Place."""
 import json
+import os
 import subprocess
 import time
 
@@ -33,6 +34,14 @@ def the_time_limit_cuts_a_run_of_programs_short(place: Place) -> None:
         "a": {"command": ["sh", "-c", "while sleep 0.01; do :; done"]}}}))
     ran = call_for_a_moment(place, "fuzz", "endless.json", "--jobs", "1")
     expect(ran.code == 3 and "run 1 took most of the time" in ran.err, f"exit code {ran.code}: {ran.err}")
+
+
+def the_time_limit_bounds_every_other_command(place: Place) -> None:
+    os.mkfifo(place / "silent")
+    for words in ["check", "silent"], ["export", "silent"], ["diff", "silent", "silent"]:
+        ran = call_for_a_moment(place, *words)
+        expect(ran.code == 3 and "--for" in ran.err, f"{words!a} has the exit code {ran.code}: {ran.err}")
+    expect(call_for_a_moment(place, "serve").code == 0, "serve has not stopped as it does at Ctrl-C")
 
 
 def the_time_limit_keeps_what_was_found(place: Place) -> None:
@@ -76,5 +85,5 @@ def tiny_periods_of_machines_are_rejected(place: Place) -> None:
 
 
 SIMULATOR = [the_time_limit_cuts_a_run_short, the_time_limit_keeps_what_was_found, a_resumable_file_has_one_writer,
-             tiny_periods_are_rejected]
+             the_time_limit_bounds_every_other_command, tiny_periods_are_rejected]
 MACHINES = [the_time_limit_cuts_a_run_of_programs_short, tiny_periods_of_machines_are_rejected]

@@ -10,6 +10,7 @@
 #include "sim/engine/machine_cannot_start.hpp"
 #include "tools/command_line/help.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/load/output_guard.hpp"
 #include "tools/system/modules.hpp"
 #include "tools/system/program_changed.hpp"
@@ -161,6 +162,8 @@ CommandLine::CommandLine(std::string_view only) : app_(std::make_unique<CLI::App
     entry.app = &add_app(entry.help);
     entry.options = std::make_unique<Options>(*entry.app);
     entry.command->declare(*entry.options);
+    if (entry.app->get_option_no_throw("--for") == nullptr)
+      entry.options->option("--for", Argument::time(), time_limit_, "Stop after this real time, such as 60s");
   }
 }
 
@@ -216,6 +219,7 @@ int CommandLine::parse_and_run(int argc, char** argv, Console& console) {
     refuse_unknown_words(*entry->app, entry->help.name);
     refuse_empty_values(*entry->app);
     entry->options->read();
+    const TimeLimit limit(time_limit_, TimeLimit::Otherwise::Exit);
     const OutputGuard guard(entry->options->files());
     const Console* const progress = console.progress && !wants_only_result(*entry->app) ? &console : nullptr;
     std::vector<std::shared_ptr<void>> scopes;

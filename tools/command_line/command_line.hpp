@@ -1,6 +1,7 @@
 // command_line.hpp: finds the command that a command line names, reads its options and runs it.
 #pragma once
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +39,7 @@ class CommandLine {
 
   std::unique_ptr<CLI::App> app_;
   std::vector<Entry> entries_;
+  std::optional<Duration> time_limit_;  // of a command that does not declare --for itself
 };
 
 /// Prints what a shell offers for the last of `words`, which follow the name of the program: one candidate a line, with

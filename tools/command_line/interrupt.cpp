@@ -8,7 +8,7 @@
 namespace faultline::tools {
 namespace {
 
-std::atomic<bool> wish = false;
+std::atomic<bool> wish = false, is_installed = false;
 static_assert(std::atomic<bool>::is_always_lock_free, "a signal handler may set it");
 
 constexpr int signals[] = {SIGINT, SIGTERM, SIGHUP};  // SIGHUP: the terminal was closed
@@ -34,13 +34,16 @@ Interrupt::Interrupt() {
   if (TimeLimit::has_expired()) wish = true;  // in this order, because its signal may arrive at any time
   for (int polite : signals) first_arrivals[polite] = SignalClock::time_point{};
   for (int polite : signals) std::signal(polite, on_signal);
+  is_installed = true;
 }
 
 Interrupt::~Interrupt() {
+  is_installed = false;
   for (int polite : signals) std::signal(polite, SIG_DFL);
 }
 
 const std::atomic<bool>& Interrupt::asked() { return wish; }
+bool Interrupt::exists() { return is_installed; }
 void Interrupt::ask() { wish = true; }
 
 }  // namespace faultline::tools

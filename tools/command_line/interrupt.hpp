@@ -11,6 +11,7 @@ class Interrupt {
   ~Interrupt();
   Interrupt(const Interrupt&) = delete;
   static const std::atomic<bool>& asked();
+  static bool exists();
   static void ask();  ///< as if there was a signal; a handler of signals may call it
 };
 

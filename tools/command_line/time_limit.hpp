@@ -14,7 +14,10 @@ namespace faultline::tools {
 /// inside another TimeLimit.
 class TimeLimit {
  public:
-  explicit TimeLimit(std::optional<Duration>);
+  /// What happens at the limit if no Interrupt exists.
+  enum class Otherwise : std::uint8_t { GoOn, Exit };
+
+  explicit TimeLimit(std::optional<Duration>, Otherwise = Otherwise::GoOn);
   ~TimeLimit();
   TimeLimit(const TimeLimit&) = delete;
   TimeLimit& operator=(const TimeLimit&) = delete;

@@ -25,6 +25,7 @@
 #include "tools/command/sweep.hpp"
 #include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/command_line/time_limit.hpp"
 #include "tools/load/output_guard.hpp"
 #include "tools/mpi/fuzz.hpp"
 #include "tools/mpi/run.hpp"
@@ -103,6 +104,7 @@ class RankCommandLine {
       return bad_input;
     }
     if (parsed().help.name == "fuzz") return fuzz_on_ranks(fuzz_, console, can_finalize);
+    const TimeLimit limit(rank == 0 || is_real_run() ? time_ : std::nullopt);
     if (is_real_run()) return run_on_ranks(run_, console, can_finalize);
     return spread_over_ranks(ranks_, [&] { return simulate(console); }, console, can_finalize);
   }
@@ -139,6 +141,7 @@ class RankCommandLine {
     options.option("--set", Argument::text("PATH=VALUE"), run_.sets,
                    "Override a scenario value, as in `faultline run`");
     options.option("--trace", Argument::output("OUT", Writes::Trace), run_.report.trace, "Write a trace to this file");
+    add_time_limit_option(options, time_);
     options.flag("--json", run_.report.json, "Print one JSON document instead of text");
     options.flag("--quiet", run_.report.quiet, "Print only the verdict");
     options.option("--seeds", Argument::text("A..B"), seeds_.seeds,
@@ -204,6 +207,7 @@ class RankCommandLine {
   std::vector<CommandLine::Entry> entries_;
   RunArguments run_;
   std::string speed_ = "1x", seed_;
+  std::optional<Duration> time_;  // of `run`
   SeedsArguments seeds_;
   FuzzArguments fuzz_;
   Ranks ranks_;

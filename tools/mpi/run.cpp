@@ -11,6 +11,7 @@
 #include "sim/scenario/check_triggers.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/cli.hpp"
+#include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/load/machine_inputs.hpp"
 #include "tools/load/output_guard.hpp"
@@ -129,6 +130,7 @@ int run_on_ranks(const RunArguments& arguments, Console& console, bool& can_fina
   options.tool = version();
   options.seed = scenario.seed;
   options.speed = arguments.speed;
+  options.stop = &Interrupt::asked();
   options.record = !arguments.unrecorded;
   if (is_first) options.folder = arguments.record.empty() ? make_temporary_folder() : arguments.record;
   options.print_error = [&](const std::string& sentence) {
