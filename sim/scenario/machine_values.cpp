@@ -1,4 +1,4 @@
-// machine_values.cpp: the value kinds for numbers, times and strings.
+// machine_values.cpp: the value kinds for the times and strings of machines.
 #include "sim/scenario/machine_values.hpp"
 
 #include <algorithm>
@@ -7,14 +7,10 @@
 
 #include "sim/scenario/machine_text.hpp"
 #include "sim/scenario/machines.hpp"
-#include "sim/scenario/write_parts.hpp"
 
-namespace faultline {
+namespace faultline::is {
 namespace {
 
-constexpr std::string_view schema_of_duration = R"({"allOf": [{"$ref": "#/definitions/duration"}]})";
-constexpr std::string_view schema_of_length = R"({"allOf": [{"$ref": "#/definitions/length"}]})";
-constexpr std::string_view schema_of_text = R"({"type": "string"})";
 constexpr std::string_view schema_of_nonempty_text = R"({"type": "string", "minLength": 1})";
 
 bool is_host_name(std::string_view name) {
@@ -60,50 +56,18 @@ std::string write_code_addresses(const std::map<std::string, std::vector<std::ui
   return writing::array(all, json_text::quote);
 }
 
-std::string write_text(const std::string& text) { return json_text::quote(text); }
+template <const auto& words> std::vector<std::string> words_in() { return {std::begin(words), std::end(words)}; }
+
 std::string write_text_or_list(const std::vector<std::string>& texts) {
-  return texts.size() == 1 ? write_text(texts.front()) : writing::array(texts, write_text);
+  return texts.size() == 1 ? writing::string(texts.front()) : writing::array(texts, writing::string);
 }
 
 }  // namespace
 
-ScenarioReader::Member MachineValues::member(ScenarioReader& r, const MachineKey& key) {
-  return {key.name, [&r, key](Value v) { key.kind->read(r, v, key.field, key.rule); }, key.rule.required};
-}
+// ---- times --------------------------------------------------------------------------------------
 
-ScenarioReader::Members MachineValues::members(ScenarioReader& r, const MachineKeys& keys) {
-  ScenarioReader::Members all;
-  all.reserve(keys.size());
-  for (const MachineKey& key : keys) all.push_back(member(r, key));
-  return all;
-}
-
-// ---- numbers and times --------------------------------------------------------------------------
-
-constinit const MachineValueOf<bool> MachineValues::flag(
-    {R"({"type": "boolean"})"}, [](ScenarioReader& r, Value v, bool& out, Rule) { r.flag(out)(v); },
-    [](const bool& value) { return writing::flag(value); });
-
-constinit const MachineValueOf<std::uint32_t> MachineValues::integer(
-    {R"({"type": "integer", "minimum": $least, "maximum": $most})"},
-    [](ScenarioReader& r, Value v, std::uint32_t& out, Rule rule) { r.whole(out, rule.least, rule.most)(v); },
-    [](const std::uint32_t& value) { return writing::whole(value); });
-
-constinit const MachineValueOf<Duration> MachineValues::duration(
-    {schema_of_duration}, [](ScenarioReader& r, Value v, Duration& out, Rule) { r.duration(out)(v); },
-    [](const Duration& value) { return writing::duration(value); });
-
-constinit const MachineValueOf<Duration> MachineValues::length(
-    {schema_of_length}, [](ScenarioReader& r, Value v, Duration& out, Rule) { r.positive(out)(v); },
-    [](const Duration& value) { return writing::duration(value); });
-
-constinit const MachineValueOf<std::optional<Duration>> MachineValues::optional_length(
-    {schema_of_length},
-    [](ScenarioReader& r, Value v, std::optional<Duration>& out, Rule) { r.positive(out.emplace())(v); },
-    [](const std::optional<Duration>& value) { return writing::duration(value.value()); });
-
-constinit const MachineValueOf<Duration> MachineValues::start_delay(
-    {schema_of_duration},
+constinit const ValueOf<Duration> start_delay(
+    {.base = &duration},
     [](ScenarioReader& r, Value v, Duration& out, Rule) {
       Time start{};
       r.moment_before_end(start)(v);
@@ -111,52 +75,43 @@ constinit const MachineValueOf<Duration> MachineValues::start_delay(
     },
     [](const Duration& value) { return writing::duration(value); });
 
-constinit const MachineValueOf<Time> MachineValues::time_in_run(
-    {schema_of_duration}, [](ScenarioReader& r, Value v, Time& out, Rule) { r.moment_before_end(out)(v); },
-    [](const Time& value) { return writing::time(value); });
-
-constinit const MachineValueOf<Time> MachineValues::end_time(
-    {schema_of_length}, [](ScenarioReader& r, Value v, Time& out, Rule) { r.moment(out)(v); },
+constinit const ValueOf<Time> end_time(
+    {.base = &length}, [](ScenarioReader& r, Value v, Time& out, Rule) { r.moment(out)(v); },
     [](const Time& value) { return writing::time(value); });
 
 // ---- strings ------------------------------------------------------------------------------------
 
-constinit const MachineValueOf<std::string> MachineValues::text(
-    {schema_of_text}, [](ScenarioReader& r, Value v, std::string& out, Rule) { r.text(out)(v); }, write_text);
+constinit const ValueOf<std::string> text_with_placeholders(
+    {.base = &text}, [](ScenarioReader& r, Value v, std::string& out, Rule) { out = r.machine_text(v); },
+    writing::string);
 
-constinit const MachineValueOf<std::string> MachineValues::text_with_placeholders(
-    {schema_of_text}, [](ScenarioReader& r, Value v, std::string& out, Rule) { out = r.machine_text(v); }, write_text);
-
-constinit const MachineValueOf<std::string> MachineValues::log_text(
+constinit const ValueOf<std::string> log_text(
     {schema_of_nonempty_text}, [](ScenarioReader& r, Value v, std::string& out, Rule) { r.line_of_log(v, out); },
-    write_text);
+    writing::string);
 
-constinit const MachineValueOf<std::string> MachineValues::name(
-    {schema_of_nonempty_text}, [](ScenarioReader& r, Value v, std::string& out, Rule) { r.text(out)(v); }, write_text);
+constinit const ValueOf<std::string> name(
+    {schema_of_nonempty_text}, [](ScenarioReader& r, Value v, std::string& out, Rule) { r.text(out)(v); },
+    writing::string);
 
-constinit const MachineValueOf<std::string> MachineValues::term(
+constinit const ValueOf<std::string> term(
     {schema_of_nonempty_text},
     [](ScenarioReader& r, Value v, std::string& out, Rule rule) {
       if (v.is(JsonType::String) && !v.reads("")) out = v.string();
       else r.wrong(v, ", where " + std::string(rule.expected));
     },
-    write_text);
+    writing::string);
 
-constinit const MachineValueOf<std::string> MachineValues::absolute_path(
+constinit const ValueOf<std::string> absolute_path(
     {R"~({"type": "string", "pattern": "^(/|\\{here\\})"})~"},
     [](ScenarioReader& r, Value v, std::string& out, Rule) {
       if (v.is(JsonType::String)) out = r.machine_text(v);
       if (!out.starts_with('/') && !out.starts_with("{here}"))
         r.wrong(v, R"(, where an absolute path on the machine is expected, such as "/app" or "{here}/app")");
     },
-    write_text);
+    writing::string);
 
-constinit const MachineValueOf<std::string> MachineValues::any_json(
-    {R"({"allOf": [{"$ref": "#/definitions/json"}]})"},
-    [](ScenarioReader& r, Value v, std::string& out, Rule) { r.json_text(out)(v); }, writing::as_it_is);
-
-constinit const MachineValueOf<MachineGroup::Restart> MachineValues::restart(
-    {.text = R"({"enum": $words})", .words = words_of_restart},
+constinit const ValueOf<MachineGroup::Restart> restart(
+    {.text = R"({"enum": $words})", .words = words_in<words_of_restart>},
     [](ScenarioReader& r, Value v, MachineGroup::Restart& out, Rule) {
       const auto* const word = std::ranges::find(words_of_restart, v.is(JsonType::String) ? v.string() : "");
       if (word == std::end(words_of_restart)) r.wrong(v, R"(, where "no", "on-failure" or "always" is expected)");
@@ -166,10 +121,10 @@ constinit const MachineValueOf<MachineGroup::Restart> MachineValues::restart(
       return json_text::quote(words_of_restart[static_cast<std::size_t>(value)]);
     });
 
-constinit const MachineValueOf<MachineWorkload::Kind> MachineValues::workload(
-    {.text = R"({"enum": $words})", .words = words_of_machine_workloads},
+constinit const ValueOf<MachineWorkload::Kind> workload(
+    {.text = R"({"enum": $words})", .words = words_in<words_of_machine_workloads>},
     [](ScenarioReader& r, Value v, MachineWorkload::Kind& out, Rule) {
-      const Texts words(std::begin(words_of_machine_workloads), std::end(words_of_machine_workloads));
+      const Texts words = words_in<words_of_machine_workloads>();
       const std::string found = v.is(JsonType::String) ? v.string() : "";
       const auto word = std::ranges::find(words, found);
       if (word != words.end()) out = static_cast<MachineWorkload::Kind>(word - words.begin());
@@ -181,35 +136,19 @@ constinit const MachineValueOf<MachineWorkload::Kind> MachineValues::workload(
       return json_text::quote(words_of_machine_workloads[static_cast<std::size_t>(value)]);
     });
 
-constinit const MachineValueOf<std::optional<MachineUser>> MachineValues::user(
+constinit const ValueOf<std::optional<MachineUser>> user(
     {R"({"type": ["string", "integer"], "pattern": "^[0-9]+(:[0-9]+)?$", "minimum": 0, "maximum": 2147483647})"},
     [](ScenarioReader& r, Value v, std::optional<MachineUser>& out, Rule) {
       out = parse_machine_user(v.is(JsonType::String) ? v.string() : std::string(v.text()));
       if (!out) r.wrong(v, R"(, where a numeric "UID:GID" or "UID" is expected, such as "999:999", or "0" for root)");
     },
     [](const std::optional<MachineUser>& value) {
-      return write_text(std::to_string(value.value().uid) + ":" + std::to_string(value.value().gid));
+      return writing::string(std::to_string(value.value().uid) + ":" + std::to_string(value.value().gid));
     });
 
-// ---- lists and maps of strings ------------------------------------------------------------------
+// ---- lists of strings ---------------------------------------------------------------------------
 
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::text_list(
-    {R"({"type": "array", "items": {"description": $item, "type": "string"}})"},
-    [](ScenarioReader& r, Value v, Texts& out, Rule rule) {
-      r.list(v, rule.expected, [&](Value item) { r.text(out.emplace_back())(item); });
-    },
-    [](const Texts& value) { return writing::array(value, write_text); });
-
-constinit const MachineValueOf<MachineValues::TextMap> MachineValues::text_map(
-    {R"({"type": "object", "additionalProperties": {"description": $item, "type": "string"}})"},
-    [](ScenarioReader& r, Value v, TextMap& out, Rule rule) { r.texts(out, rule.expected, false)(v); },
-    [](const TextMap& value) {
-      writing::Object o;
-      for (const auto& [key, item] : value) o.put(key, write_text(item));
-      return o.text();
-    });
-
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::log_texts(
+constinit const ValueOf<Texts> log_texts(
     {R"({"type": ["string", "array"], "minLength": 1, "items": {"description": "A substring of a line.",
         "type": "string", "minLength": 1}})"},
     [](ScenarioReader& r, Value v, Texts& out, Rule) {
@@ -217,23 +156,23 @@ constinit const MachineValueOf<MachineValues::Texts> MachineValues::log_texts(
     },
     write_text_or_list);
 
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::group_names(
+constinit const ValueOf<Texts> group_names(
     {R"({"type": ["string", "array"], "minLength": 1, "items": {"description": "A group.", "type": "string",
         "minLength": 1}})"},
     [](ScenarioReader& r, Value v, Texts& out, Rule) { r.distinct_texts(v, out, "the name of a group"); },
     write_text_or_list);
 
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::alternative_names(
+constinit const ValueOf<Texts> alternative_names(
     {R"({"type": ["string", "array"], "items": {"description": "The name of an alternative.", "type": "string"}})"},
     [](ScenarioReader& r, Value v, Texts& out, Rule) { r.distinct_texts(v, out, "the name of an alternative"); },
     write_text_or_list);
 
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::syscall_names(
+constinit const ValueOf<Texts> syscall_names(
     {R"({"type": ["string", "array"], "items": {"description": "The Linux name of a syscall.", "type": "string"}})"},
     [](ScenarioReader& r, Value v, Texts& out, Rule) { r.distinct_texts(v, out, "the name of a syscall"); },
     write_text_or_list);
 
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::host_names(
+constinit const ValueOf<Texts> host_names(
     {R"({"anyOf": [{"description": "A host name.", "type": "string", "minLength": 1},
         {"description": "A list of host names.", "type": "array", "items": {"description": "A host name.",
         "type": "string", "minLength": 1}, "uniqueItems": true}]})"},
@@ -244,7 +183,7 @@ constinit const MachineValueOf<MachineValues::Texts> MachineValues::host_names(
     },
     write_text_or_list);
 
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::absolute_paths(
+constinit const ValueOf<Texts> absolute_paths(
     {R"({"type": ["string", "array"], "pattern": "^/.", "items": {"description": "An absolute path.",
         "type": "string", "pattern": "^/."}})"},
     [](ScenarioReader& r, Value v, Texts& out, Rule) {
@@ -255,12 +194,12 @@ constinit const MachineValueOf<MachineValues::Texts> MachineValues::absolute_pat
     },
     write_text_or_list);
 
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::disk_faults(
+constinit const ValueOf<Texts> disk_faults(
     {.text = R"({"anyOf": [{"description": "One fault.", "enum": $words}, {"description": "Several faults.",
         "type": "array", "items": {"description": "One fault.", "enum": $words}}]})",
-     .words = words_of_tolerated_faults},
+     .words = words_in<words_of_tolerated_faults>},
     [](ScenarioReader& r, Value v, Texts& out, Rule) {
-      const Texts words(std::begin(words_of_tolerated_faults), std::end(words_of_tolerated_faults));
+      const Texts words = words_in<words_of_tolerated_faults>();
       r.distinct_texts(v, out, R"(a disk fault, such as "rot",)", [&](Value item) {
         if (std::ranges::contains(words, item.string())) return;
         r.wrong(item, ", where a disk fault is expected" + did_you_mean(item.string(), words) + " (there are " +
@@ -269,7 +208,7 @@ constinit const MachineValueOf<MachineValues::Texts> MachineValues::disk_faults(
     },
     write_text_or_list);
 
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::servers(
+constinit const ValueOf<Texts> servers(
     {R"({"type": ["string", "array"], "pattern": "^[^:]+:[0-9]+$",
         "items": {"description": "A group or machine with a TCP port.", "type": "string",
         "pattern": "^[^:]+:[0-9]+$"}})"},
@@ -281,7 +220,7 @@ constinit const MachineValueOf<MachineValues::Texts> MachineValues::servers(
     },
     write_text_or_list);
 
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::ports(
+constinit const ValueOf<Texts> ports(
     {R"({"type": ["string", "array"], "pattern": "^[0-9]+:[0-9]+$",
         "items": {"description": "A port on localhost, and the port of the group.", "type": "string",
         "pattern": "^[0-9]+:[0-9]+$"}})"},
@@ -293,12 +232,12 @@ constinit const MachineValueOf<MachineValues::Texts> MachineValues::ports(
     },
     write_text_or_list);
 
-constinit const MachineValueOf<MachineValues::Texts> MachineValues::test_names(
+constinit const ValueOf<Texts> test_names(
     {R"({"type": ["string", "array"], "items": {"description": "The name of a test.", "type": "string"}})"},
     [](ScenarioReader& r, Value v, Texts& out, Rule) { r.distinct_texts(v, out, "the name of a test"); },
     write_text_or_list);
 
-constinit const MachineValueOf<MachineValues::Addresses> MachineValues::code_addresses(
+constinit const ValueOf<Addresses> code_addresses(
     {R"({"type": ["string", "array"], "pattern": "^.+:0x[0-9a-fA-F]+$",
         "items": {"description": "A program's file name and an address.", "type": "string",
         "pattern": "^.+:0x[0-9a-fA-F]+$"}})"},
@@ -315,4 +254,4 @@ constinit const MachineValueOf<MachineValues::Addresses> MachineValues::code_add
     },
     write_code_addresses);
 
-}  // namespace faultline
+}  // namespace faultline::is

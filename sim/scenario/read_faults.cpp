@@ -4,7 +4,8 @@
 
 #include "sim/core/characters.hpp"
 #include "sim/fault/kill.hpp"
-#include "sim/scenario/reader.hpp"
+#include "sim/scenario/check_triggers.hpp"
+#include "sim/scenario/values.hpp"
 
 namespace faultline {
 
@@ -70,13 +71,13 @@ void ScenarioReader::fault(Value v, Fault& out) {
 template <class T> ScenarioReader::Read ScenarioReader::fault_field(T& out, const FieldRule& rule) {
   if constexpr (std::is_same_v<T, Target>) return target(out);
   else if constexpr (std::is_same_v<T, std::vector<Target>>)
-    return each(out, "groups of processes", [this](Value v, Target& group) { target(group)(v); });
+    return as(is::list<is::target>, out, {.expected = "groups of processes"});
   else if constexpr (std::is_same_v<T, bool>) return flag(out);
   else if constexpr (std::is_same_v<T, std::string>) return text(out);
   else if constexpr (std::is_same_v<T, Duration>) return rule.any_sign ? offset(out) : positive(out);
   else if constexpr (std::is_same_v<T, Probability>) return probability(out);
-  else if constexpr (std::is_same_v<T, Distribution>) return distribution(out);
-  else if constexpr (std::is_same_v<T, std::optional<std::int64_t>>) return optional(out, &ScenarioReader::drift);
+  else if constexpr (std::is_same_v<T, Distribution>) return as(is::distribution, out);
+  else if constexpr (std::is_same_v<T, std::optional<std::int64_t>>) return as(is::optional<is::drift>, out);
   else if constexpr (std::is_enum_v<T>) return word(out);
   else return whole(out, rule.least, rule.most);
 }
@@ -90,18 +91,18 @@ template <class F, bool as_kill> void ScenarioReader::fault_of_kind(Value v, Fau
   F::fields([&]<class T>(std::string_view name, T F::* field, const FieldRule& rule) {
     if (as_kill && name == field_of_kill) return;
     const std::size_t first = members.size();
-    if constexpr (std::is_same_v<T, LinkModel>) std::ranges::move(link(fault.*field), std::back_inserter(members));
+    if constexpr (std::is_same_v<T, LinkModel>) members.append_range(this->members(keys_of(fault.*field)));
     else members.push_back({name, fault_field(fault.*field, rule), rule.required});
     if (rule.is_change)
       for (std::size_t i = first; i < members.size(); ++i) changes.emplace_back(members[i].key);
   });
-  if (F::about.lasts) members.push_back({"for", optional(out.lasts, &ScenarioReader::positive)});
-  members.push_back({"when", trigger(out.when)});
-  if (F::about.lasts) members.push_back({"until", trigger(out.until)});
-  members.push_back({"name", name_of_fault(out.name)});
+  if (F::about.lasts) members.push_back({"for", as(is::optional<is::length>, out.lasts)});
+  members.push_back({"when", as(is::optional<is::trigger>, out.when)});
+  if (F::about.lasts) members.push_back({"until", as(is::optional<is::trigger>, out.until)});
+  members.push_back({"name", as(is::fault_name, out.name)});
   std::optional<Duration> every;
   std::optional<std::uint64_t> times;
-  members.push_back({"every", optional(every, &ScenarioReader::positive)});
+  members.push_back({"every", as(is::optional<is::length>, every)});
   members.push_back({"times", [&](Value x) { whole(times.emplace(), 1, most_repeated_faults)(x); }});
   bool is_in_turn = false;
   if (HasOneTarget<F>) members.push_back({"in_turn", flag(is_in_turn)});
@@ -229,6 +230,20 @@ void ScenarioReader::check_groups(Value v, const std::vector<Target>& groups, st
     if (const auto twice = list ? seen_before(*list) : std::nullopt)
       problem(*place, "found process " + std::to_string(index(*twice)) + " on two sides of one " + name);
     ++place;
+  }
+}
+
+void ScenarioReader::check_triggers_of(Value root) {
+  if (!problems_.empty()) return;  // a line that was read only in part would cause more problems
+  const std::vector<TriggerProblem> all = check_triggers(out_);
+  if (all.empty()) return;
+  std::vector<Value> lines;
+  for (const Value line : root.find("faults")->children()) lines.push_back(line);
+  for (const TriggerProblem& found : all) {
+    Value place = lines[found.line];
+    for (const std::string& key : found.keys)
+      if (const auto inner = place.is(JsonType::Object) ? place.find(key) : std::nullopt) place = *inner;
+    problem(place, found.message);
   }
 }
 

@@ -56,7 +56,7 @@ void ScenarioReader::check_client(Value v, const MachineGroup& group) {
     wrong(*v.find("client"), std::string(", but a group with ") + (group.workload ? "a workload" : "a history") +
                                  " is always a client; remove this key");
   if (group.workload) return check_workload(v, group);
-  for (const MachineKey& key : default_keys_of_group())
+  for (const ScenarioKey& key : default_keys_of_group())
     if (const auto found = v.find(key.name); found && key.rule.scope == KeyScope::Workload)
       problem(found->key(), "found " + json_text::quote(key.name) + R"( without "workload"; only a workload uses it)");
   if (history && group.history.model.empty()) problem(*history, R"("history" needs the key "model", which is missing)");

@@ -87,23 +87,10 @@ void ScenarioReader::distinct_texts(Value v, std::vector<std::string>& out, std:
   });
 }
 
-void ScenarioReader::boot_variations(Value v) {
-  one_or_list(v, [this](Value item) {
-    std::vector<std::string> names;
-    for (const BootVariation variation : all_boot_variations) {
-      names.emplace_back(name_of(variation));
-      if (!item.is(JsonType::String) || !item.reads(names.back())) continue;
-      out_.randomize.insert(variation);
-      return;
-    }
-    wrong(item, ", where one of these words is expected: " + enumerate(names, "or"));
-  });
-}
-
 void ScenarioReader::machine_upgrade(Value v, MachineGroup& group) {
   const std::size_t before = problems_.size() + more_;
   MachineUpgrade upgrade;
-  object(v, "an upgrade", MachineValues::members(*this, machine_keys_of(upgrade)));
+  object_of(v, "an upgrade", keys_of(upgrade));
   if (problems_.size() + more_ > before) return;
   if (upgrade.commands.empty()) problem(v, R"(an upgrade needs the key "command", which is missing)");
   if (v.find(key_of_program) && v.find("commands"))
@@ -119,7 +106,7 @@ void ScenarioReader::machine_upgrade(Value v, MachineGroup& group) {
 
 void ScenarioReader::machine_stalls(Value v, ThreadStalls& out) {
   const std::size_t before = problems_.size() + more_;
-  object(v, R"("stalls")", MachineValues::members(*this, machine_keys_of(out)));
+  object_of(v, R"("stalls")", keys_of(out));
   if (problems_.size() + more_ != before) return;
   if (!out.any()) problem(v, R"("stalls" needs the key "one_in", or "preempt": true)");
   if (v.find("to") && out.to <= out.from)

@@ -88,17 +88,17 @@ void ScenarioReader::machines_of_protocol(Value processes, Value protocol) {
   out_.machines.push_back(std::move(group));
   place_machines(protocol);
   if (!processes.is(JsonType::Object)) return;
-  object(processes, "\"processes\"",
-         {{"count", [](Value) {}, required},
-          {"groups", named_lists(out_.processes.groups, "groups")},
-          {"step", duration(out_.processes.step)}});
+  Members keys = members(keys_of(out_.processes));
+  keys.front() = {"count", [](Value) {}, required};
+  object(processes, "\"processes\"", keys);
 }
 
 void ScenarioReader::processes_beside_machines(Value v) {
   const auto count = v.is(JsonType::Object) ? v.find("count") : v;
   if (count) return wrong(*count, R"( beside "machines", where each group has its own "count")");
-  object(v, R"("processes" beside "machines")",
-         {{"groups", named_lists(out_.processes.groups, "groups")}, {"step", duration(out_.processes.step)}});
+  Members keys = members(keys_of(out_.processes));
+  keys.erase(keys.begin());
+  object(v, R"("processes" beside "machines")", keys);
 }
 
 ScenarioReader::Read ScenarioReader::not_with_machines(std::string_view why) {
@@ -167,14 +167,14 @@ void ScenarioReader::machine_group(Value v, std::string_view what, MachineGroup&
                          (has_adapter ? "only its adapter" : "no program") + "; give the program a group of its own");
   };
   MachineWorkload unused;
-  Members members;
-  for (const MachineKey& key : keys_of_group(out, out.workload ? *out.workload : unused)) {
+  Members keys;
+  for (const ScenarioKey& key : keys_of_group(out, out.workload ? *out.workload : unused)) {
     const KeyScope scope = key.rule.scope;
     if (!is_named && needs_named_group(scope)) continue;
     const bool needs_program = scope == KeyScope::Program || (scope == KeyScope::Adapter && !has_adapter);
-    members.push_back(out.workload && needs_program ? Member{key.name, reject} : MachineValues::member(*this, key));
+    keys.push_back(out.workload && needs_program ? Member{key.name, reject} : member(key));
   }
-  object(v, what, members);
+  object(v, what, keys);
   out.is_trusted = out.is_trusted || out.is_managed;
   out.here = folder_named_in(file_, out.here);
   for (std::size_t i = first_text; i < machine_texts_.size(); ++i) machine_texts_[i].group = out.name;
@@ -209,7 +209,7 @@ std::string ScenarioReader::machine_text(Value v) {
 
 void ScenarioReader::note_machine_text(Value v, const std::string& value) {
   if (value.contains('\0')) wrong(v, ", which contains a NUL character");
-  else if (value.contains('{')) machine_texts_.push_back({v, value, {}});
+  else if (value.contains('{')) check_placeholders_later(v, value);
 }
 
 MachineCommand ScenarioReader::machine_command(Value v) {
@@ -294,9 +294,7 @@ void ScenarioReader::machine_file(Value v, MachineFile& out) {
     return;
   }
   if (!v.is(JsonType::Object)) return wrong(v, R"(, where the path of a file or {"text": "..."} is expected)");
-  object(v, "a file", MachineValues::members(*this, machine_keys_of(out)));
+  object_of(v, "a file", keys_of(out));
 }
-
-void ScenarioReader::host(Value v) { object(v, "\"host\"", MachineValues::members(*this, machine_keys_of(out_.host))); }
 
 }  // namespace faultline

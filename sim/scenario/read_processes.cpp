@@ -42,16 +42,14 @@ std::optional<std::pair<std::uint64_t, std::uint64_t>> read_range(std::string_vi
 
 }  // namespace
 
-ScenarioReader::Read ScenarioReader::count_of_processes(Processes& out) {
-  return [this, &out](Value v) {
-    const auto twins = static_cast<std::uint32_t>(std::min<std::size_t>(out.twins.size(), most_twins));
-    whole(out.count, 1, most_processes - out.clients - twins)(v);
-    if (out.count == 0) return;
-    out.count += adds_services_;
-    const std::uint32_t first = out.count + twins;
-    out.count = first + out.clients;
-    for (std::uint32_t p = first; p < out.count; ++p) remote_clients_.push_back(ProcessId{p});
-  };
+void ScenarioReader::count_of_processes(Value v, Processes& out) {
+  const auto twins = static_cast<std::uint32_t>(std::min<std::size_t>(out.twins.size(), most_twins));
+  whole(out.count, 1, most_processes - out.clients - twins)(v);
+  if (out.count == 0) return;
+  out.count += adds_services();
+  const std::uint32_t first = out.count + twins;
+  out.count = first + out.clients;
+  for (std::uint32_t p = first; p < out.count; ++p) remote_clients_.push_back(ProcessId{p});
 }
 
 void ScenarioReader::check_twins(Value v) {
@@ -70,37 +68,34 @@ void ScenarioReader::check_twins(Value v) {
                      std::to_string(members - 1));
 }
 
-ScenarioReader::Read ScenarioReader::processes(Processes& out) {
-  return [this, &out](Value v) {
-    const Read count = count_of_processes(out);
-    if (v.is(JsonType::Number)) return count(v);
-    if (!v.is(JsonType::Object))
-      return wrong(v, ", where the number of processes or an object with \"count\" is expected");
-    object(v, "\"processes\"",
-           {{"count", count, required}, {"groups", named_lists(out.groups, "groups")}, {"step", duration(out.step)}});
-  };
+void ScenarioReader::all_processes(Value v) {
+  if (lists_machines()) return processes_beside_machines(v);
+  if (has_machines()) return machines_of_protocol(v, *root_->find("protocol"));
+  if (v.is(JsonType::Number)) return count_of_processes(v, out_.processes);
+  if (!v.is(JsonType::Object))
+    return wrong(v, ", where the number of processes or an object with \"count\" is expected");
+  Members keys = members(keys_of(out_.processes));
+  keys.front().required = true;
+  object(v, "\"processes\"", keys);
 }
 
-ScenarioReader::Read ScenarioReader::named_lists(std::map<std::string, std::vector<ProcessId>>& out,
-                                                 std::string_view what) {
-  return [this, &out, what = std::string(what)](Value v) {
-    if (!v.is(JsonType::Object)) return wrong(v, ", where a map from names to processes is expected");
-    for (Value member : v.children()) {
-      if (full()) return;
-      const std::string name = member.name();
-      if (name == "all" || name == "random" || name == "leader")
-        problem(member.key(), "found " + json_text::quote(name) +
-                                  " as a name; it already means something as a target, choose another");
-      else if (!is_name(name))
-        problem(member.key(), "found " + json_text::quote(json_text::shorten(name, 40)) +
-                                  " as a name; a letter is expected, then letters, digits, - and _");
-      else if (named(name) != nullptr)
-        problem(member.key(), "found " + json_text::quote(name) + ", which names a group already; choose another name");
-      std::vector<ProcessId> list;  // not yet a name while it is read
-      exactly(list)(member);
-      out[name] = std::move(list);
-    }
-  };
+void ScenarioReader::named_lists(Value v, std::map<std::string, std::vector<ProcessId>>& out) {
+  if (!v.is(JsonType::Object)) return wrong(v, ", where a map from names to processes is expected");
+  for (Value member : v.children()) {
+    if (full()) return;
+    const std::string name = member.name();
+    if (name == "all" || name == "random" || name == "leader")
+      problem(member.key(),
+              "found " + json_text::quote(name) + " as a name; it already means something as a target, choose another");
+    else if (!is_name(name))
+      problem(member.key(), "found " + json_text::quote(json_text::shorten(name, 40)) +
+                                " as a name; a letter is expected, then letters, digits, - and _");
+    else if (named(name) != nullptr)
+      problem(member.key(), "found " + json_text::quote(name) + ", which names a group already; choose another name");
+    std::vector<ProcessId> list;  // not yet a name while it is read
+    exactly(list)(member);
+    out[name] = std::move(list);
+  }
 }
 
 const std::vector<ProcessId>* ScenarioReader::named(std::string_view name) const {

@@ -114,16 +114,21 @@ void ScenarioReader::list(Value v, std::string_view what, const Read& item) {
   }
 }
 
-ScenarioReader::Read ScenarioReader::texts(std::map<std::string, std::string>& out, std::string_view what,
-                                           bool any_json) {
-  return [this, &out, what = std::string(what), any_json](Value v) {
-    if (!v.is(JsonType::Object)) return wrong(v, ", where " + what + " is expected, which is an object {...}");
-    for (Value member : v.children()) {
-      if (full()) return;
-      if (any_json) json_text(out[member.name()])(member);
-      else text(out[member.name()])(member);
-    }
-  };
+ScenarioReader::Member ScenarioReader::member(const ScenarioKey& key) {
+  return {key.name, [this, key](Value v) { key.kind->read_field(*this, v, key.field, key.rule); }, key.rule.required};
+}
+
+ScenarioReader::Members ScenarioReader::members(const ScenarioKeys& keys) {
+  Members all;
+  all.reserve(keys.size());
+  for (const ScenarioKey& key : keys)
+    if (key.rule.is_allowed) all.push_back(member(key));
+  return all;
+}
+
+void ScenarioReader::row(Value v, std::string_view expected, const std::vector<Read>& columns) {
+  if (!v.is(JsonType::Array) || v.size() != columns.size()) return wrong(v, expected);
+  for (auto column = columns.begin(); Value cell : v.children()) (*column++)(cell);
 }
 
 // ---- scalars ------------------------------------------------------------------------------------
@@ -133,10 +138,6 @@ ScenarioReader::Read ScenarioReader::text(std::string& out) {
     if (v.is(JsonType::String)) out = v.string();
     else wrong(v, ", where a string is expected");
   };
-}
-
-ScenarioReader::Read ScenarioReader::json_text(std::string& out) {
-  return [&out](Value v) { out = json_text::compact(v); };
 }
 
 ScenarioReader::Read ScenarioReader::flag(bool& out) {

@@ -1,5 +1,5 @@
-// reader.hpp: the inside of read_scenario. A table a kind of object says which keys it has and what
-// reads each; whatever is wrong becomes a problem with a place, and reading goes on.
+// reader.hpp: the inside of read_scenario, with which the value kinds (values.hpp) read. The table of an object
+// (keys.hpp) says which keys it has; whatever is wrong becomes a problem with a place, and reading goes on.
 #pragma once
 #include <algorithm>
 #include <cstdint>
@@ -15,6 +15,7 @@
 #include "sim/fault/field.hpp"
 #include "sim/fault/trigger.hpp"
 #include "sim/scenario/json_text.hpp"
+#include "sim/scenario/keys.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/read.hpp"
 #include "sim/scenario/scenario.hpp"
@@ -37,8 +38,6 @@ class ScenarioReader {
   Scenario take() { return std::move(out_); }
   std::vector<Problem> problems() const;
 
- private:
-  friend struct MachineValues;
   using Value = json_text::Value;
   using Read = std::function<void(Value)>;  ///< reads one value to where it belongs
   struct Member {
@@ -49,20 +48,36 @@ class ScenarioReader {
   using Members = std::vector<Member>;
   static constexpr bool required = true;
 
+  /// The scenario with the keys that have been read.
+  const Scenario& so_far() const { return out_; }
+
+  // ---- read.cpp: what the file is about
+  bool lists_machines() const;  ///< under "machines"
+  bool has_machines() const { return lists_machines() || has_command_as_protocol(*root_); }
+  /// Does a program need one process more, for the services of Maelstrom?
+  bool adds_services() const;
+
   // ---- reader.cpp: problems, objects, scalars
   void problem(Value at, std::string message);
   /// "found X, " and what is wrong with it
   void wrong(Value at, std::string_view expected);
   static bool is_zero(Value v);  ///< the number 0, which needs no unit
   bool full() const { return problems_.size() >= most_problems; }
+  std::size_t problem_count() const { return problems_.size() + more_; }
   /// Reads an object's members in the order of the table, which is the order of dependence. A misspelt key
   /// is a problem. It is still read as the key that was probably meant, so that later problems are found too.
   void object(Value v, std::string_view what, const Members& members);
+  void object_of(Value v, std::string_view what, const ScenarioKeys& keys) { object(v, what, members(keys)); }
+  Member member(const ScenarioKey&);
+  Members members(const ScenarioKeys&);  ///< those that are allowed
   void list(Value v, std::string_view what, const Read& item);
-  template <class T, class ReadItem> Read each(std::vector<T>& out, std::string_view what, ReadItem item);
+  /// A list with one value for each column. `expected` is as in wrong().
+  void row(Value v, std::string_view expected, const std::vector<Read>& columns);
 
+  template <class T> Read as(const ValueOf<T>& kind, T& out, const KeyRule& rule = {}) {
+    return [this, &kind, &out, rule](Value v) { kind.read(*this, v, out, rule); };
+  }
   Read text(std::string& out);
-  Read json_text(std::string& out);
   Read flag(bool& out);
   template <class Int> Read whole(Int& out, std::uint64_t low, std::uint64_t high);
   Read number(double& out, double low, double high, std::string_view range);
@@ -76,22 +91,16 @@ class ScenarioReader {
   Read drift(std::int64_t& out);
   template <class Int>
   Read quantity(Int& out, Parsed<std::int64_t> (*parse)(std::string_view), std::string_view expected);
-  template <class T, class Wrapped> Read optional(std::optional<T>& out, Read (ScenarioReader::*read)(Wrapped&));
-  Read texts(std::map<std::string, std::string>& out, std::string_view what, bool any_json);
+  template <class E> Read word(E& out);  ///< one of the words of an enum
   bool whole_number(Value v, std::uint64_t low, std::uint64_t high, std::uint64_t& out);
 
-  // ---- read_distribution.cpp
-  Read distribution(Distribution& out);
-  void uniform(Value v, Uniform& out);
-  void table(Value v, Table& out);
-
   // ---- read_processes.cpp: who
-  Read processes(Processes& out);
+  void all_processes(Value v);  ///< the value of "processes"
   /// The number of processes without the remote clients, which have been read before.
-  Read count_of_processes(Processes& out);
+  void count_of_processes(Value v, Processes& out);
   /// Checks the processes that exist twice, which have been read before the number of processes.
   void check_twins(Value v);
-  Read named_lists(std::map<std::string, std::vector<ProcessId>>& out, std::string_view what);
+  void named_lists(Value v, std::map<std::string, std::vector<ProcessId>>& out);
   Read some(std::vector<ProcessId>& out);     ///< "all" leaves the list empty
   Read exactly(std::vector<ProcessId>& out);  ///< "all" is written out
   Read target(Target& out);
@@ -104,27 +113,6 @@ class ScenarioReader {
   /// Marks the processes as seen; gives the first that was seen before in this round.
   void new_round() { ++round_; }
   std::optional<ProcessId> seen_before(const std::vector<ProcessId>& list);
-
-  // ---- read_network.cpp
-  Read network(Network& out);
-  Members link(LinkModel& out);
-  Read bandwidth(std::string_view what, std::optional<Bandwidth>& out);
-  void loss(Value v, LinkModel& out);
-  void between(Value v, Network& network, RegionLink& out);
-  void link_override(Value v, LinkOverride& out);
-  void disjoint(Value v, const std::map<std::string, std::vector<ProcessId>>& regions);
-
-  // ---- read.cpp: the rest of the top level
-  Read protocol(Protocol& out);
-  /// Does a program need one process more, for the services of Maelstrom?
-  static bool adds_services(Value root);
-  void run_program(Value v, const std::string& program, const std::string& workload, Protocol& out);
-  void protocol_exception(Value v, ProtocolException& out);
-  void clock(Value v, Clock& out);
-  void reseed(Value v, ScenarioReseed& out);
-  Read storage(Storage& out);
-  void work(Value v, Work& out);
-  void mix(Value v, std::map<std::string, std::uint32_t>& out);
 
   // ---- read_machines.cpp
   static bool has_command_as_protocol(Value root);
@@ -144,20 +132,19 @@ class ScenarioReader {
   void line_of_log(Value v, std::string& out);
   std::string machine_text(Value v);
   void note_machine_text(Value v, const std::string& value);
+  void check_placeholders_later(Value v, const std::string& value) { machine_texts_.push_back({v, value, {}}); }
   MachineCommand machine_command(Value v);
   void machine_commands(Value v, std::vector<MachineCommand>& out);
   void machine_setup(Value v, std::vector<MachineCommand>& out);
   void machine_environment(Value v, std::map<std::string, std::string>& out);
   void machine_files(Value v, std::map<std::string, MachineFile>& out);
   void machine_file(Value v, MachineFile& out);
-  void host(Value v);
 
   // ---- read_machine_rules.cpp: when the programs of a group run, and what they must not do
   /// A list, or one item in its place.
   void one_or_list(Value v, const Read& item);
   /// Strings that differ. `check` gets each of them after it is known to be a string.
   void distinct_texts(Value v, std::vector<std::string>& out, std::string_view expected, const Read& check = {});
-  void boot_variations(Value v);
   void machine_upgrade(Value v, MachineGroup& group);
   void machine_stalls(Value v, ThreadStalls& out);
   /// Checks "after" and "to" of all groups. `v` is the value of "machines".
@@ -183,17 +170,12 @@ class ScenarioReader {
   /// Needs all machines.
   void check_nodes_of_requests(Value requests, const MachineWorkload&);
 
-  // ---- read_expect.cpp
-  Read expect(Expect& out);
-  Read verdict(Verdict& out);
-  Read latency_limits(Limits& out);
-  Read limit(Limit<Duration>& out);
-  Read limit(Limit<std::uint64_t>& out);
-
   // ---- read_faults.cpp
+  void fault(Value v, Fault& out);
+
+ private:
   struct FaultKind;
   static const std::vector<FaultKind>& fault_kinds();
-  void fault(Value v, Fault& out);
   struct Repetition {
     std::size_t fault;  ///< its place in `out_.faults`
     Duration every;
@@ -210,27 +192,12 @@ class ScenarioReader {
   template <class T> Read fault_field(T& out, const FieldRule&);
   void check_one_process(Value v, const Target&, std::string_view kind);
   void check_groups(Value v, const std::vector<Target>& groups, std::string_view kind);
-
-  // ---- read_triggers.cpp
-  Read trigger(std::optional<FaultTrigger>& out);
-  Read name_of_fault(std::string& out);
-  bool trigger_event(Value v, TriggerEvent& out);
   /// Checks what needs the whole plan and the schedule. Call it before add_repetitions().
   void check_triggers_of(Value root);
 
-  // ---- read_schedule.cpp
-  Read schedule(Schedule& out);
-  void meaning(Value v, ScheduledFault& out);
-  void turns(Value v, ProcessSchedule& out);
-  void scheduled_event(Value v, ScheduledEvent& out);
-  void row(Value v, std::string_view what, const std::vector<Read>& columns);
-  Read process(ProcessId& out);
-
-  /// One of the words of an enum.
-  template <class E> Read word(E& out);
-
   std::string_view text_;
   std::string file_;
+  std::optional<Value> root_;
   Scenario out_;
   std::vector<ProcessId> remote_clients_;  ///< "clients" names them
   struct Noted {
@@ -246,7 +213,6 @@ class ScenarioReader {
   std::uint64_t marked_ = 0;         ///< ids that checks have looked at
   std::vector<std::uint32_t> seen_;  ///< process -> round
   std::uint32_t round_ = 0;
-  bool adds_services_ = false;
   struct MachineText {
     Value at;
     std::string text, group;
@@ -260,14 +226,6 @@ template <class E> ScenarioReader::Read ScenarioReader::word(E& out) {
     const auto at = v.is(json_text::JsonType::String) ? std::find(words.begin(), words.end(), v.string()) : words.end();
     if (at == words.end()) wrong(v, ", where one of these words is expected: " + enumerate(words, "or"));
     else out = static_cast<E>(at - words.begin());
-  };
-}
-
-template <class T, class ReadItem>
-ScenarioReader::Read ScenarioReader::each(std::vector<T>& out, std::string_view what, ReadItem item) {
-  return [this, &out, what = std::string(what), item](Value v) {
-    if (v.is(json_text::JsonType::Array)) out.reserve(v.size());
-    list(v, what, [&](Value entry) { item(entry, out.emplace_back()); });
   };
 }
 
@@ -290,11 +248,6 @@ ScenarioReader::Read ScenarioReader::quantity(Int& out, Parsed<std::int64_t> (*p
     if (const auto* bad = std::get_if<std::string>(&parsed)) wrong(v, *bad);
     else out = static_cast<Int>(std::get<std::int64_t>(parsed));
   };
-}
-
-template <class T, class Wrapped>
-ScenarioReader::Read ScenarioReader::optional(std::optional<T>& out, Read (ScenarioReader::*read)(Wrapped&)) {
-  return [this, &out, read](Value v) { (this->*read)(out.emplace())(v); };
 }
 
 }  // namespace faultline

@@ -9,7 +9,7 @@
 
 #include "sim/core/words.hpp"
 #include "tools/command_line/console.hpp"
-#include "tools/report/machine_schema.hpp"
+#include "tools/report/key_schema.hpp"
 #include "tools/report/scenario_schema.hpp"
 
 namespace faultline::tools {
@@ -163,7 +163,7 @@ class SchemaTables {
     return enumerate(words, "or");
   }
 
-  const SchemaNode root_ = template_with_machine_keys();
+  const SchemaNode root_ = schema_of_keys();
   std::string page_;
   std::map<std::string, std::string> sections_;  // by key and definition: the first section that has them
 };

@@ -9,7 +9,8 @@
 #include "sim/fault/kill.hpp"
 #include "sim/process/algorithm_info.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "tools/report/machine_schema.hpp"
+#include "sim/scenario/keys.hpp"
+#include "tools/report/key_schema.hpp"
 #include "tools/report/patch_schema.hpp"
 
 namespace faultline::tools {
@@ -17,11 +18,6 @@ namespace faultline::tools {
 using nlohmann::ordered_json;
 
 namespace {
-
-const ordered_json& form() {
-  static const ordered_json document = template_with_machine_keys();
-  return document;
-}
 
 ordered_json reference(std::string_view definition) { return {{"$ref", "#/definitions/" + std::string(definition)}}; }
 ordered_json explained(std::string_view description, ordered_json schema) {
@@ -54,14 +50,6 @@ template <class T> ordered_json field_schema(std::string_view name, const FieldR
   else return explained(rule.about, {{"type", "integer"}, {"minimum", rule.least}, {"maximum", rule.most}});
 }
 
-/// The keys that say how a link behaves.
-std::vector<std::string> link_keys() {
-  std::vector<std::string> keys;
-  for (const auto& one : form()["properties"]["network"]["properties"]["links"]["items"]["anyOf"])
-    keys.push_back(one["required"][0]);
-  return keys;
-}
-
 template <class F> ordered_json fault_schema() {
   ordered_json members{
       {"at", explained_as("The start time. Required without \"when\"; with \"when\", the time from which events count.",
@@ -71,7 +59,7 @@ template <class F> ordered_json fault_schema() {
   F::fields([&]<class T>(std::string_view name, T F::*, const FieldRule& rule) {
     std::vector<std::string> keys{std::string(name)};
     if constexpr (std::is_same_v<T, LinkModel>) {
-      keys = link_keys();
+      keys = names_of_link_keys();
       for (const std::string& key : keys) members[key] = reference(key);
     } else members[keys[0]] = field_schema<T>(name, rule);
     if (rule.required) required.push_back(keys[0]);
@@ -174,7 +162,7 @@ ordered_json schemas_of_faults() {
 }
 
 ordered_json schema_of_complete_scenarios() {
-  ordered_json schema = form();
+  ordered_json schema = schema_of_keys();
   ordered_json& fault = schema["properties"]["faults"]["items"];
   fault["oneOf"] = schemas_of_faults();
   for (const auto& kind : fault["oneOf"])

@@ -4,7 +4,7 @@
 
 namespace faultline::tools {
 
-/// The schema, as `faultline describe --schema` prints it. Its form is template_with_machine_keys(). The kinds of
+/// The schema, as `faultline describe --schema` prints it. Its form is schema_of_keys(). The kinds of
 /// fault and the names of algorithms, ports, parameters, requests, commands, messages and properties are those of this
 /// program, so a program with protocols of its own has them too.
 std::string scenario_schema();
