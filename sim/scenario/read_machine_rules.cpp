@@ -124,12 +124,13 @@ void ScenarioReader::check_names_of_groups(Value v) {
   refuse_cycle_of_groups(v);
   for (const MachineGroup& group : out_.machines) {
     if (!group.workload || !group.workload->is_adapter_remote) continue;
+    const auto written = v.find(group.name)->find("to");
+    if (!written) continue;  // the key is missing or misspelt, which another problem says
     for (const std::string& to : group.workload->to)
       if (const auto server = split_name_and_port(to);
-          group_with_name(server->name, out_)->adapter_port != server->port)
-        problem(*v.find(group.name)->find("to"),
-                "found " + json_text::quote(to) +
-                    R"(, which is no "adapter_port"; for any other server, add "resp", "http" or "command")");
+          server && group_with_name(server->name, out_)->adapter_port != server->port)
+        problem(*written, "found " + json_text::quote(to) +
+                              R"(, which is no "adapter_port"; for any other server, add "resp", "http" or "command")");
   }
   for (const MachineGroup& group : out_.machines)
     if (group.workload && group.workload->requests)

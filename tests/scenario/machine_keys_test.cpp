@@ -182,6 +182,13 @@ TEST_CASE("each mistake in a workload or a history has its place and its cause")
   });
 }
 
+TEST_CASE("a workload that uses a remote adapter reports a bad or misspelt server once") {
+  const auto client = [](const std::string& member) {
+    return servers_and_client(R"(, "adapter_port": 7000)", R"("workload": "register", )" + member);
+  };
+  check_one_complaint({{client(R"("to": "db")"), "/c/to: "}, {client(R"("too": "dc:7000")"), "/c/too: "}});
+}
+
 TEST_CASE("a misspelt key for roles is reported like any other") {
   check_one_complaint({{servers_and_client(R"(, "role": {"controller": "active"})"), R"(did you mean "roles"?)"}});
 }
