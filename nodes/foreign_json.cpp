@@ -1,7 +1,6 @@
 #include "nodes/foreign_json.hpp"
 
-#include <charconv>
-#include <cstdint>
+#include <spdlog/fmt/fmt.h>
 
 #include "sim/core/characters.hpp"
 
@@ -10,14 +9,6 @@ namespace {
 
 constexpr std::size_t size_of_json_escape = 6;
 
-/// Does the text begin with an escape of one of the 1,024 surrogates from `first` on?
-bool begins_with_surrogate(std::string_view text, std::uint32_t first) {
-  if (text.size() < size_of_json_escape || !text.starts_with("\\u")) return false;
-  std::uint32_t code = 0;
-  std::from_chars(text.data() + 2, text.data() + size_of_json_escape, code, 16);
-  return code >= first && code < first + 1024;
-}
-
 /// What stands for the first `size` bytes of a text.
 struct ReadablePiece {
   std::size_t size = 1;
@@ -25,16 +16,13 @@ struct ReadablePiece {
 };
 
 ReadablePiece piece_of_json_string(std::string_view rest) {
-  constexpr std::uint32_t high = 0xd800, low = 0xdc00;
-  constexpr std::string_view digits = "0123456789abcdef";
   const auto kept = [&](std::size_t size) { return ReadablePiece{size, std::string(rest.substr(0, size))}; };
-  const bool is_high = begins_with_surrogate(rest, high);
-  if (is_high && begins_with_surrogate(rest.substr(size_of_json_escape), low)) return kept(2 * size_of_json_escape);
-  if (is_high || begins_with_surrogate(rest, low)) return {size_of_json_escape, '\\' + kept(size_of_json_escape).text};
-  const auto byte = static_cast<unsigned char>(rest.front());
-  if (byte < 0x80) return kept(1);
+  if (const auto escaped = escaped_character(rest)) {
+    if (is_surrogate(escaped->code)) return {escaped->size, '\\' + kept(escaped->size).text};
+    return kept(escaped->size);
+  }
   if (const auto character = first_character(rest)) return kept(character->size);
-  return {1, std::string("\\\\x") + digits[byte / 16] + digits[byte % 16]};
+  return {1, fmt::format(R"(\\x{:02x})", static_cast<unsigned char>(rest.front()))};
 }
 
 ReadablePiece piece_between_json_strings(std::string_view rest) {

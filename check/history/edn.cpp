@@ -18,15 +18,6 @@ bool ends_word(char c) {
   return blank(c) || static_cast<unsigned char>(c) < 0x20 || c == 0x7f || is_bracket || c == '"' || c == ';';
 }
 
-/// The code of the escape \uXXXX with which the text begins.
-std::optional<char32_t> escaped_code(std::string_view text) {
-  if (text.size() < 6 || !text.starts_with("\\u")) return std::nullopt;
-  unsigned code = 0;
-  const auto [end, error] = std::from_chars(text.data() + 2, text.data() + 6, code, 16);
-  if (error != std::errc{} || end != text.data() + 6) return std::nullopt;
-  return code;
-}
-
 /// Makes {:a/b 1} of the map in #:a{:b 1}.
 void qualify_keys(Form& map, std::string_view space) {
   for (std::size_t i = 0; i < map.items.size(); i += 2) {
@@ -204,16 +195,13 @@ bool Reader::read_escape(std::string& text) {
     at_ += 2;
     return true;
   }
-  const auto code = escaped_code(rest);
-  if (!code)
+  const auto character = escaped_character(rest);
+  if (!character)
     return fail(at_,
                 "found a \\ that starts no valid escape, expected \\t \\n \\r \\b \\f \\\" \\\\ \\/ or \\u "
                 "with four digits");
-  // Java lets a surrogate stand alone, so that is no mistake.
-  const char32_t low = escaped_code(rest.substr(6)).value_or(0);
-  const bool is_pair = *code >= 0xd800 && *code < 0xdc00 && low >= 0xdc00 && low < 0xe000;
-  append_character(text, is_pair ? 0x10000 + ((*code - 0xd800) << 10) + (low - 0xdc00) : *code);
-  at_ += is_pair ? 12 : 6;
+  append_character(text, character->code);  // Java lets a surrogate stand alone, so that is no mistake
+  at_ += character->size;
   return true;
 }
 
@@ -222,9 +210,9 @@ bool Reader::read_atom(Form& form) {
   read_word(form);
   const std::string_view word = text_.substr(begin, at_ - begin);
   if (word[0] == '\\') {
-    if (const auto code = word.size() == 6 ? escaped_code(word) : std::nullopt) {
+    if (const auto character = word.size() == 6 ? escaped_character(word) : std::nullopt) {
       form.text.resize(1);
-      append_character(form.text, *code);
+      append_character(form.text, character->code);
     }
     return true;
   }

@@ -375,7 +375,8 @@ std::variant<Reading, std::vector<Problem>> read_uncompressed_history(std::istre
   Findings findings;
   EventSource source(&model, findings, options);
   if (format) source.read(window, *format);
-  if (auto wrong = text.problem())
+  const bool is_all_noise = source.entries().empty() && format.value_or(Format::EtcdLog) == Format::EtcdLog;
+  if (auto wrong = is_all_noise && text.first_stray() ? text.first_stray() : text.problem())
     return std::vector<Problem>{{file, wrong->line, wrong->column, "", std::move(wrong->message)}};
   if (!format)
     return std::vector<Problem>{{file, 0, 0, "",

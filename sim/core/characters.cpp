@@ -1,6 +1,9 @@
 #include "sim/core/characters.hpp"
 
+#include <boost/nowide/utf/convert.hpp>
+#include <charconv>
 #include <cstdio>
+#include <iterator>
 
 namespace faultline {
 namespace {
@@ -39,30 +42,46 @@ constexpr LookalikeRange lookalike_ranges[] = {
     {0xff01, 0xff5e, "a full-width character", "write the ASCII character"},
 };
 
-}  // namespace
+namespace utf = boost::nowide::utf;
 
-std::optional<Utf8Character> first_character(std::string_view text) {
-  if (text.empty()) return {};
-  const auto first = static_cast<unsigned char>(text[0]);
-  if (first < 0x80) return Utf8Character{first, 1};
-  const std::size_t size = first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-  if (first < 0xc2 || first > 0xf4 || text.size() < size) return {};
-  char32_t code = first & (0x7fu >> size);
-  for (const char c : text.substr(1, size - 1)) {
-    const auto next = static_cast<unsigned char>(c);
-    if ((next & 0xc0) != 0x80) return {};
-    code = code << 6 | (next & 0x3fu);
-  }
-  const bool is_overlong = (size == 3 && code < 0x800) || (size == 4 && code < 0x10000);
-  if (is_overlong || (code >= 0xd800 && code < 0xe000) || code > 0x10ffff) return {};
-  return Utf8Character{code, size};
+template <class Unit> std::optional<EncodedCharacter> decode_character(std::basic_string_view<Unit> text) {
+  auto next = text.begin();
+  const char32_t code = utf::utf_traits<Unit>::decode(next, text.end());
+  if (code == utf::illegal || code == utf::incomplete) return {};
+  return EncodedCharacter{code, static_cast<std::size_t>(next - text.begin())};
 }
 
+constexpr std::size_t unicode_escape_size = 6;
+
+std::optional<char16_t> escaped_unit(std::string_view text) {
+  if (text.size() < unicode_escape_size || !text.starts_with("\\u")) return {};
+  const char* const end = text.data() + unicode_escape_size;
+  std::uint16_t unit = 0;
+  if (std::from_chars(text.data() + 2, end, unit, 16).ptr != end) return {};
+  return unit;
+}
+
+}  // namespace
+
+std::optional<EncodedCharacter> first_character(std::string_view text) { return decode_character(text); }
+std::optional<EncodedCharacter> first_character(std::u16string_view text) { return decode_character(text); }
+
+std::optional<EncodedCharacter> escaped_character(std::string_view text) {
+  const auto first = escaped_unit(text);
+  if (!first) return {};
+  const std::u16string units{*first, escaped_unit(text.substr(unicode_escape_size)).value_or(0)};
+  const auto [code, size] = first_character(units).value_or(EncodedCharacter{*first, 1});
+  return EncodedCharacter{code, size * unicode_escape_size};
+}
+
+bool is_surrogate(char32_t code) { return code >= 0xd800 && code < 0xe000; }
+
 void append_character(std::string& text, char32_t code) {
-  const unsigned following = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-  constexpr unsigned marks[] = {0, 0xc0, 0xe0, 0xf0};
-  text += static_cast<char>(marks[following] | code >> 6 * following);
-  for (unsigned i = following; i > 0; --i) text += static_cast<char>(0x80 | (code >> 6 * (i - 1) & 0x3f));
+  utf::utf_traits<char>::encode(code, std::back_inserter(text));
+}
+
+std::u16string to_utf16(std::string_view text) {
+  return utf::convert_string<char16_t>(text.data(), text.data() + text.size());
 }
 
 std::optional<Lookalike> leading_lookalike(std::string_view text) {

@@ -1,4 +1,4 @@
-// characters.hpp: UTF-8, and words for the characters that a word processor puts in place of those that were typed.
+// characters.hpp: UTF-8 and UTF-16, and words for the characters that a word processor puts in place of typed ones.
 #pragma once
 #include <cstddef>
 #include <optional>
@@ -7,14 +7,22 @@
 
 namespace faultline {
 
-struct Utf8Character {
+struct EncodedCharacter {
   char32_t code;
-  std::size_t size;  ///< in bytes
+  std::size_t size;  ///< in the units of its text
 };
-/// Returns the character with which the text begins. Nothing if the text is empty or begins with malformed UTF-8.
-std::optional<Utf8Character> first_character(std::string_view text);
+/// Returns the character with which the text begins. Nothing if the text is empty or its beginning is malformed.
+std::optional<EncodedCharacter> first_character(std::string_view text);
+std::optional<EncodedCharacter> first_character(std::u16string_view text);
+
+/// Reads the escape \uXXXX with which the text begins, or both escapes of a surrogate pair. A lone half is returned
+/// too.
+std::optional<EncodedCharacter> escaped_character(std::string_view text);
+bool is_surrogate(char32_t code);
 
 void append_character(std::string& text, char32_t code);
+/// Malformed UTF-8 becomes U+FFFD.
+std::u16string to_utf16(std::string_view text);
 
 /// A character that looks like one of ASCII, or that cannot be seen.
 struct Lookalike {

@@ -1,6 +1,8 @@
 #include "sim/core/safe_text.hpp"
 
 #include <algorithm>
+#include <boost/nowide/utf/utf.hpp>
+#include <utility>
 
 #include "sim/core/characters.hpp"
 
@@ -10,13 +12,7 @@ namespace {
 constexpr char32_t replacement_code = 0xfffd;
 constexpr std::string_view replacement_bytes = "\xef\xbf\xbd";
 
-bool continues_character(char c) { return (static_cast<unsigned char>(c) & 0xc0) == 0x80; }
-
-/// The bytes of a character that begins with `c`, or 0 if none does.
-std::size_t length_announced_by(char c) {
-  const auto lead = static_cast<unsigned char>(c);
-  return lead < 0x80 ? 1 : lead < 0xc2 ? 0 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : lead < 0xf5 ? 4 : 0;
-}
+using Utf8Traits = boost::nowide::utf::utf_traits<char>;
 
 /// Calls `see` with the code and the bytes of each character. A byte that is no UTF-8 counts as U+FFFD.
 template <class See> void for_each_code(std::string_view text, const See& see) {
@@ -47,7 +43,7 @@ bool looks_like_formula(std::string_view text) {
 std::size_t unfinished_character(std::string_view text) {
   for (std::size_t back = 1; back <= std::min<std::size_t>(3, text.size()); ++back) {
     const char c = text[text.size() - back];
-    if (!continues_character(c)) return length_announced_by(c) > back ? back : 0;
+    if (Utf8Traits::is_lead(c)) return std::cmp_greater_equal(Utf8Traits::trail_length(c), back) ? back : 0;
   }
   return 0;
 }

@@ -9,35 +9,13 @@
 namespace faultline {
 namespace {
 
-using namespace std::string_view_literals;
-
 constexpr char32_t byte_order_mark = 0xfeff;
+constexpr std::size_t text_piece_bytes = std::size_t{1} << 16;
 
-/// Says what the file is, if its first bytes show that it is no text that we read. Empty otherwise.
-std::string_view foreign_format(std::string_view start) {
-  constexpr struct {
-    std::string_view signature, what;
-  } formats[] = {
-      {"\x1f\x8b", "a file that is compressed with gzip; unpack it first"},
-      {"\x28\xb5\x2f\xfd", "a file that is compressed with zstd; unpack it first"},
-      {"\xfd\x37zXZ", "a file that is compressed with xz; unpack it first"},
-      {"\x04\x22\x4d\x18", "a file that is compressed with lz4; unpack it first"},
-      {"PK\x03\x04", "a zip archive, or an office document; unpack it, or save it as plain text"},
-      {"\xd0\xcf\x11\xe0", "an office document; save it as plain text"},
-      {"{\\rtf", "rich text (RTF); save it as plain text"},
-      {"%PDF-", "a PDF file, where plain text is expected"},
-      {"\177ELF", "a program, where text is expected"},
-      {"\0asm"sv, "a WebAssembly program, where text is expected"},
-      {"\xff\xfe\0\0"sv, "text in UTF-32; save the file as UTF-8"},
-      {"\0\0\xfe\xff"sv, "text in UTF-32; save the file as UTF-8"},
-  };
-  for (const auto& format : formats)
-    if (start.starts_with(format.signature)) return format.what;
-  if (start.starts_with("BZh") && start.find("1AY&SY") == 4)
-    return "a file that is compressed with bzip2; unpack it first";
-  if (start.size() > 262 && start.substr(257, 5) == "ustar" && start[99] == '\0')
-    return "a tar archive; unpack it first";
-  return {};
+std::string stray_byte_message(unsigned char byte) {
+  char found[48] = "found a NUL byte";
+  if (byte != 0) std::snprintf(found, sizeof found, "found the byte 0x%02X, which is not UTF-8", byte);
+  return std::string(found) + "; the file may be compressed, binary or in another encoding, so save it as UTF-8 text";
 }
 
 bool is_plain_ascii(char c) { return (c >= ' ' && c <= '~') || c == '\n' || c == '\r' || c == '\t'; }
@@ -60,22 +38,14 @@ bool changes_encoding(std::string_view line, TextEncoding encoding) {
 
 }  // namespace
 
-/// Without a byte order mark, UTF-16 shows by its characters of ASCII: every second byte of them is NUL.
 TextEncoding encoding_of_text(std::string_view start) {
   if (start.starts_with("\xff\xfe")) return TextEncoding::Utf16LittleEndian;
   if (start.starts_with("\xfe\xff")) return TextEncoding::Utf16BigEndian;
-  std::size_t little = 0, big = 0;
-  for (std::size_t i = 0; i + 1 < start.size(); i += 2) {
-    little += is_plain_ascii(start[i]) && start[i + 1] == '\0';
-    big += start[i] == '\0' && is_plain_ascii(start[i + 1]);
-  }
-  if (little > big && 4 * little > start.size()) return TextEncoding::Utf16LittleEndian;
-  if (big > little && 4 * big > start.size()) return TextEncoding::Utf16BigEndian;
-  // A log may have colours, and a block of NUL from a crash. It does not have many of the other control characters.
-  const auto controls = static_cast<std::size_t>(
-      std::ranges::count_if(start, [](char c) { return (c > 0 && c < '\a') || (c > '\r' && c < '\x1b'); }));
-  const bool is_binary = start.contains('\0') && controls > 2 && 50 * controls > start.size();
-  return is_binary ? TextEncoding::Binary : TextEncoding::Utf8;
+  std::string zeros(start.substr(0, 4));
+  for (char& byte : zeros) byte = byte == '\0' ? '0' : 'x';
+  if (zeros == "x0x0" || zeros == "x0") return TextEncoding::Utf16LittleEndian;
+  if (zeros == "0x0x" || zeros == "0x") return TextEncoding::Utf16BigEndian;
+  return TextEncoding::Utf8;
 }
 
 class TextDecoder {
@@ -85,8 +55,7 @@ class TextDecoder {
   /// Appends the text of the next piece to `out`, up to the first problem. Only the last piece is not full.
   void decode(std::string_view piece, std::string& out) {
     const bool is_last = piece.size() < text_piece_bytes;
-    const bool is_first = !encoding_;
-    if (is_first) begin(piece);
+    if (!encoding_) encoding_ = encoding_of_text(piece);
     rest_ += piece;
     std::string_view bytes = rest_;
     constexpr std::size_t lookahead = 32;  // enough for a character, and for changes_encoding()
@@ -97,21 +66,26 @@ class TextDecoder {
     }
     rest_.erase(0, rest_.size() - bytes.size());
     if (is_last || problem_) end_lines(out);
-    if (!is_first) return;
-    if (const std::string_view what = foreign_format(out); !what.empty()) {  // after a byte order mark
-      problem_ = {1, 1, "found " + std::string(what)};
-      out.clear();
-    }
   }
 
-  void refuse(std::string message) { problem_ = {line_ + returns_, returns_ > 0 ? 1 : column_, std::move(message)}; }
+  void refuse(std::string message) { problem_ = problem_here(std::move(message)); }
   const std::optional<TextProblem>& problem() const { return problem_; }
+  const std::optional<TextProblem>& first_stray() const { return first_stray_; }
 
  private:
-  void begin(std::string_view start) {
-    encoding_ = encoding_of_text(start);
-    if (const std::string_view what = foreign_format(start); !what.empty()) refuse("found " + std::string(what));
-    else if (encoding_ == TextEncoding::Binary) refuse("found a binary file, where text is expected");
+  TextProblem problem_here(std::string message) const {
+    return {line_ + returns_, returns_ > 0 ? 1 : column_, std::move(message)};
+  }
+
+  void take_stray(unsigned char byte, std::string& out) {
+    end_lines(out);
+    if (!first_stray_) first_stray_ = problem_here(stray_byte_message(byte));
+    if (stray_ == StrayBytes::Refuse) {
+      problem_ = first_stray_;
+      return;
+    }
+    out += static_cast<char>(byte);
+    ++column_;
   }
 
   /// Decodes some bytes from the start, and returns their number.
@@ -127,35 +101,24 @@ class TextDecoder {
       put(character->code, out);
       return character->size;
     }
-    end_lines(out);
-    if (stray_ == StrayBytes::Keep) {
-      out += bytes[0];
-      ++column_;
-    } else {
-      char byte[8];
-      std::snprintf(byte, sizeof byte, "0x%02X", static_cast<unsigned char>(bytes[0]));
-      refuse("found the byte " + std::string(byte) +
-             ", which is not UTF-8, but may be Latin-1 or Windows-1252; save the file as UTF-8");
-    }
+    take_stray(bytes[0], out);
     return 1;
   }
 
   std::size_t take_utf16(std::string_view bytes, std::string& out) {
-    const auto unit = [&](std::size_t at) {
-      const char32_t first = static_cast<unsigned char>(bytes[at]), second = static_cast<unsigned char>(bytes[at + 1]);
-      return encoding_ == TextEncoding::Utf16BigEndian ? first << 8 | second : second << 8 | first;
-    };
     if (bytes.size() < 2) {
       refuse("found half a character at the end of a UTF-16 file; the file is truncated or mixes encodings");
       return 1;
     }
-    if (unit(0) < 0xd800 || unit(0) >= 0xe000) {
-      put(unit(0), out);
-      return 2;
+    std::u16string units;
+    for (std::size_t at = 0; at + 1 < bytes.size() && units.size() < 2; at += 2) {
+      const unsigned char first = bytes[at], second = bytes[at + 1];
+      units +=
+          static_cast<char16_t>(encoding_ == TextEncoding::Utf16BigEndian ? first << 8 | second : second << 8 | first);
     }
-    if (unit(0) < 0xdc00 && bytes.size() >= 4 && unit(2) >= 0xdc00 && unit(2) < 0xe000) {
-      put(0x10000 + ((unit(0) - 0xd800) << 10) + (unit(2) - 0xdc00), out);
-      return 4;
+    if (const auto character = first_character(units)) {
+      put(character->code, out);
+      return 2 * character->size;
     }
     refuse("found one half of a surrogate pair in UTF-16, which is not a character");
     return 2;
@@ -169,7 +132,7 @@ class TextDecoder {
     if (code == '\n') returns_ = 1;  // also CR CR LF, which a second conversion to CRLF makes, is one end of a line
     end_lines(out);
     if (code == '\n' || (code == byte_order_mark && column_ == 1)) return;
-    if (code == 0 && stray_ == StrayBytes::Refuse) return refuse("found a NUL byte, which is not valid in text");
+    if (code == 0) return take_stray(0, out);
     append_character(out, code);
     ++column_;
   }
@@ -187,7 +150,7 @@ class TextDecoder {
   std::string rest_;         // the bytes at the end of a piece, which are decoded with the next one
   std::size_t returns_ = 0;  // CRs of which it is not yet known whether LF follows
   std::size_t line_ = 1, column_ = 1;
-  std::optional<TextProblem> problem_;
+  std::optional<TextProblem> problem_, first_stray_;
 };
 
 std::variant<std::string, TextProblem> decode_text(std::string_view bytes, StrayBytes stray) {
@@ -206,6 +169,7 @@ class TextStream::Buffer : public std::streambuf {
   Buffer(std::istream& bytes, StrayBytes stray) : bytes_(bytes), decoder_(stray) {}
 
   std::optional<TextProblem> problem() const { return gptr() == egptr() ? decoder_.problem() : std::nullopt; }
+  std::optional<TextProblem> first_stray() const { return decoder_.first_stray(); }
 
  private:
   int_type underflow() override {
@@ -238,5 +202,6 @@ TextStream::TextStream(std::istream& bytes, StrayBytes stray)
 TextStream::~TextStream() = default;
 
 std::optional<TextProblem> TextStream::problem() const { return buffer_->problem(); }
+std::optional<TextProblem> TextStream::first_stray() const { return buffer_->first_stray(); }
 
 }  // namespace faultline

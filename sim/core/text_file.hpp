@@ -1,8 +1,7 @@
 // text_file.hpp: the one way in for text. It makes UTF-8 with LF of the bytes that an editor or a shell has saved.
 //
-// It reads UTF-8, and UTF-16 in both orders, with or without a byte order mark. CRLF and CR become LF. A byte order
-// mark at the start of a line is dropped, because joined files have several. So lines and columns are those of a clean
-// file.
+// It reads UTF-8, and UTF-16 in both orders. CRLF and CR become LF. A byte order mark at the start of a line is
+// dropped, because joined files have several. So lines and columns are those of a clean file.
 #pragma once
 #include <cstddef>
 #include <cstdint>
@@ -18,20 +17,18 @@ namespace faultline {
 /// Why bytes are no text.
 struct TextProblem {
   std::size_t line = 1, column = 1;  ///< from 1; columns count characters
-  std::string message;               ///< such as "found a file that is compressed with gzip; unpack it first"
+  std::string message;               ///< such as "found the byte 0xE9, which is not UTF-8; ..."
 };
 
-/// What happens to NUL and to bytes that are no UTF-8. A file that is compressed or binary is refused in both cases.
+/// What happens to NUL and to bytes that are no UTF-8.
 enum class StrayBytes {
   Refuse,  ///< for files that people write
   Keep,    ///< for files that quote other programs, such as logs; replacing the bytes would make different values equal
 };
 
-enum class TextEncoding : std::uint8_t { Utf8, Utf16LittleEndian, Utf16BigEndian, Binary };
+enum class TextEncoding : std::uint8_t { Utf8, Utf16LittleEndian, Utf16BigEndian };
 
-/// Bytes are decoded in pieces of this size.
-inline constexpr std::size_t text_piece_bytes = std::size_t{1} << 16;
-/// `start` is the first piece of a file.
+/// UTF-16 begins with a byte order mark, or with two characters below U+0100. So four bytes of `start` decide.
 TextEncoding encoding_of_text(std::string_view start);
 
 /// Returns the text of these bytes. Such a text is returned as it is.
@@ -47,6 +44,8 @@ class TextStream : public std::istream {
 
   /// The problem at which the stream has ended. Nothing while there is text left before it.
   std::optional<TextProblem> problem() const;
+  /// The first stray byte that was kept. It explains why a reader has found nothing in the text.
+  std::optional<TextProblem> first_stray() const;
 
  private:
   class Buffer;

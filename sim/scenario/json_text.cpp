@@ -7,12 +7,6 @@
 namespace faultline::json_text {
 namespace {
 
-std::uint32_t hex4(std::string_view digits) {
-  std::uint32_t n = 0;
-  for (char c : digits.substr(0, 4)) n = n * 16 + static_cast<std::uint32_t>(c <= '9' ? c - '0' : (c | 32) - 'a' + 10);
-  return n;
-}
-
 /// The inside of a string that the parser has accepted.
 std::string unescape(std::string_view raw) {
   std::string out;
@@ -39,13 +33,9 @@ std::string unescape(std::string_view raw) {
         out += '\t';
         break;
       case 'u': {
-        std::uint32_t code = hex4(raw.substr(i + 1));
-        i += 4;
-        if (code >= 0xd800 && code < 0xdc00) {  // with its second half, which the parser has seen
-          code = 0x10000 + ((code - 0xd800) << 10) + (hex4(raw.substr(i + 3)) - 0xdc00);
-          i += 6;
-        }
+        const auto [code, size] = escaped_character(raw.substr(i - 1)).value();
         append_character(out, code);
+        i += size - 2;
         break;
       }
       default:

@@ -154,15 +154,11 @@ class Parser {
   bool escape() {
     const char c = at_ + 1 < text_.size() ? text_[at_ + 1] : ' ';
     if (c == 'u') {
-      const std::uint32_t code = hex(at_ + 2);
-      if (code == no_code) return fail("found \\u without four hexadecimal digits");
-      if (code == 0) return fail("found \\u0000 in a string; NUL is not allowed");
-      const bool high = code >= 0xd800 && code < 0xdc00, low = code >= 0xdc00 && code < 0xe000;
-      const bool escape_follows = text_.substr(std::min(at_ + 6, text_.size())).starts_with("\\u");
-      const std::uint32_t second = escape_follows ? hex(at_ + 8) : no_code;
-      if (low || (high && (second < 0xdc00 || second >= 0xe000)))
-        return fail("found one half of a surrogate pair, which is not a character");
-      at_ += high ? 11 : 5;
+      const auto character = escaped_character(text_.substr(at_));
+      if (!character) return fail("found \\u without four hexadecimal digits");
+      if (character->code == 0) return fail("found \\u0000 in a string; NUL is not allowed");
+      if (is_surrogate(character->code)) return fail("found one half of a surrogate pair, which is not a character");
+      at_ += character->size - 1;
       return true;
     }
     if (std::string_view("\"\\/bfnrt").find(c) == std::string_view::npos)
@@ -170,18 +166,6 @@ class Parser {
           "found a backslash that starts no escape; expected one of \\\" \\\\ \\/ \\b \\f \\n \\r \\t and \\u0041");
     ++at_;
     return true;
-  }
-
-  static constexpr std::uint32_t no_code = 0x10000;
-  std::uint32_t hex(std::size_t from) const {
-    if (from + 4 > text_.size()) return no_code;
-    std::uint32_t n = 0;
-    for (char c : text_.substr(from, 4)) {
-      const char lower = static_cast<char>(c | 32);
-      if (!digit(c) && !(lower >= 'a' && lower <= 'f')) return no_code;
-      n = n * 16 + static_cast<std::uint32_t>(digit(c) ? c - '0' : lower - 'a' + 10);
-    }
-    return n;
   }
 
   bool number() {

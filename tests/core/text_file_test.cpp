@@ -4,7 +4,6 @@
 #include <iterator>
 #include <sstream>
 
-#include "sim/core/random.hpp"
 #include "tests/support/saved_forms.hpp"
 
 using namespace faultline;
@@ -55,23 +54,14 @@ TEST_CASE("A character or the end of a line may lie across two pieces of a strea
 }
 
 TEST_CASE("Bytes that are no text are refused with the place and the cause") {
-  CHECK(decoded_both_ways("a\r\n\u00e4b\xe9\n") ==
-        "2:3: found the byte 0xE9, which is not UTF-8, but may be Latin-1 or Windows-1252; save the file as UTF-8");
-  CHECK(decoded_both_ways("one\rtwo\r\0 three"s) == "3:1: found a NUL byte, which is not valid in text");
+  const std::string advice = "; the file may be compressed, binary or in another encoding, so save it as UTF-8 text";
+  CHECK(decoded_both_ways("a\r\n\u00e4b\xe9\n") == "2:3: found the byte 0xE9, which is not UTF-8" + advice);
+  CHECK(decoded_both_ways("one\rtwo\r\0 three"s) == "3:1: found a NUL byte" + advice);
   CHECK(decoded_both_ways("\xff\xfex\0y"s).starts_with("1:2: found half a character"));
   CHECK(decoded_both_ways("\xff\xfex\0\x3d\xd8y\0"s).starts_with("1:2: found one half of a surrogate pair"));
-  std::string noise;
-  Draws draws(Key(1, stream("binary file")));
-  for (int i = 0; i < 4000; ++i) noise += static_cast<char>(draws.below(256));
-  for (const StrayBytes stray : {StrayBytes::Refuse, StrayBytes::Keep}) {
-    CHECK(decoded_both_ways("\x1f\x8b\x08\0"s, stray) ==
-          "1:1: found a file that is compressed with gzip; unpack it first");
-    CHECK(decoded_both_ways("PK\x03\x04", stray).starts_with("1:1: found a zip archive"));
-    CHECK(decoded_both_ways("\xff\xfe\0\0{\0\0\0"s, stray).starts_with("1:1: found text in UTF-32"));
-    CHECK(decoded_both_ways("\ufeff\177ELF", stray).starts_with("1:1: found a program"));
-    CHECK(decoded_both_ways(testing::as_utf16("{\\rtf1", false), stray).starts_with("1:1: found rich text"));
-    CHECK(decoded_both_ways(noise, stray) == "1:1: found a binary file, where text is expected");
-  }
+  CHECK(decoded_both_ways("\x1f\x8b\x08\0"s) == "1:2: found the byte 0x8B, which is not UTF-8" + advice);  // gzip
+  CHECK(decoded_both_ways("PK\x03\x04\x14\0"s) == "1:6: found a NUL byte" + advice);
+  CHECK(decoded_both_ways("\xff\xfe\0\0{\0\0\0"s) == "1:1: found a NUL byte" + advice);  // UTF-32
 }
 
 TEST_CASE("A file that two shells have written in their encodings is refused") {
@@ -88,6 +78,14 @@ TEST_CASE("A file that two shells have written in their encodings is refused") {
 TEST_CASE("A log keeps the bytes that it quotes") {
   CHECK(decoded_both_ways("caf\xe9 \x1b[0m\r\n\0\0\0\0 end\xc3"s, StrayBytes::Keep) ==
         "caf\xe9 \x1b[0m\n\0\0\0\0 end\xc3"s);
+}
+
+TEST_CASE("A stream remembers the first stray byte that it has kept") {
+  std::istringstream source("one\r\ncaf\xe9 \xff");
+  TextStream stream(source, StrayBytes::Keep);
+  stream.ignore(100);
+  CHECK_FALSE(stream.problem().has_value());
+  CHECK(with_place(stream.first_stray().value()).starts_with("2:4: found the byte 0xE9"));
 }
 
 TEST_CASE("A stream gives the text before a problem first") {

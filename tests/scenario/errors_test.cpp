@@ -22,7 +22,8 @@ TEST_CASE("A text that is no JSON is refused with the place and the reason") {
       " where a value is expected: a string in double quotes, a number, true, false, a list "
       "[...] or an "
       "object {...}";
-  const std::string no_utf8 = ", which is not UTF-8, but may be Latin-1 or Windows-1252; save the file as UTF-8";
+  const std::string no_text = "; the file may be compressed, binary or in another encoding, so save it as UTF-8 text";
+  const std::string no_utf8 = ", which is not UTF-8" + no_text;
   check({
       {"", "f.json:1:1: found the end of the file" + value},
       {"{\n  \"seed\": 1,,\n}", "f.json:2:13: found , where a key is expected, which is a string in double quotes"},
@@ -58,7 +59,7 @@ TEST_CASE("A text that is no JSON is refused with the place and the reason") {
       {"{\"name\": \"\\u12g4\"}", "f.json:1:11: found \\u without four hexadecimal digits"},
       {"{\"name\": \"\\u0000\"}", "f.json:1:11: found \\u0000 in a string; NUL is not allowed"},
       {"{\"name\": \"\\ud83d x\"}", "f.json:1:11: found one half of a surrogate pair, which is not a character"},
-      {std::string("{\"name\": \"\0\"}", 13), "f.json:1:11: found a NUL byte, which is not valid in text"},
+      {std::string("{\"name\": \"\0\"}", 13), "f.json:1:11: found a NUL byte" + no_text},
       {"{\"\u00e4\u00f6\": \"\xff\"}", "f.json:1:9: found the byte 0xFF" + no_utf8},
       {"{\"name\": \"\xc0\xaf\"}", "f.json:1:11: found the byte 0xC0" + no_utf8},
       {"{\"name\": \"\xed\xa0\x80\"}", "f.json:1:11: found the byte 0xED" + no_utf8},

@@ -1,10 +1,13 @@
 #include "tools/page/run_log.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <cstring>
 #include <nlohmann/json.hpp>
 
 #include "nodes/node_program.hpp"
+#include "sim/core/characters.hpp"
 #include "sim/engine/equipment.hpp"
 #include "sim/engine/names.hpp"
 #include "sim/fault/machine_event.hpp"
@@ -35,27 +38,9 @@ std::string type_in_body(const std::string& message) {
 /// Escapes all characters that are not ASCII, so that positions are the same in C++ and in JavaScript.
 std::string in_ascii(const std::string& json) {
   std::string text;
-  const auto escape = [&text](std::uint32_t unit) {
-    constexpr std::string_view digits = "0123456789abcdef";
-    text += "\\u";
-    for (int shift = 12; shift >= 0; shift -= 4) text += digits[unit >> shift & 0xf];
-  };
-  for (std::size_t i = 0; i < json.size(); ++i) {
-    const auto first = static_cast<unsigned char>(json[i]);
-    if (first < 0x80) {
-      text += json[i];
-      continue;
-    }
-    const int more = first >= 0xf0 ? 3 : first >= 0xe0 ? 2 : 1;
-    std::uint32_t character = first & (0x3fu >> more);
-    for (int k = 0; k < more && i + 1 < json.size(); ++k)
-      character = character << 6 | (static_cast<unsigned char>(json[++i]) & 0x3fu);
-    if (character < 0x10000) {
-      escape(character);
-    } else {
-      escape(0xd800 + ((character - 0x10000) >> 10));
-      escape(0xdc00 + ((character - 0x10000) & 0x3ff));
-    }
+  for (const char16_t unit : to_utf16(json)) {
+    if (unit < 0x80) text += static_cast<char>(unit);
+    else text += fmt::format("\\u{:04x}", unsigned{unit});
   }
   return text;
 }

@@ -14,16 +14,6 @@ std::string bytes_between(std::istream& in, std::uint64_t begin, std::uint64_t e
   return bytes;
 }
 
-void append_utf16(std::string& bytes, char32_t code, bool is_big_endian) {
-  const auto append = [&](char32_t unit) {
-    const char high = static_cast<char>(unit >> 8), low = static_cast<char>(unit & 0xff);
-    bytes += {is_big_endian ? high : low, is_big_endian ? low : high};
-  };
-  if (code < 0x10000) return append(code);
-  append(0xd800 + ((code - 0x10000) >> 10));
-  append(0xdc00 + (code & 0x3ff));
-}
-
 }  // namespace
 
 std::string TextEnd::encode(std::string_view text) const {
@@ -32,12 +22,11 @@ std::string TextEnd::encode(std::string_view text) const {
     if (c == '\n') lines += line_break;
     else lines += c;
   }
-  if (encoding == TextEncoding::Utf8 || encoding == TextEncoding::Binary) return lines;
+  if (encoding == TextEncoding::Utf8) return lines;
   std::string bytes;
-  for (std::string_view rest = lines; !rest.empty();) {
-    const Utf8Character c = first_character(rest).value_or(Utf8Character{0xfffd, 1});
-    append_utf16(bytes, c.code, encoding == TextEncoding::Utf16BigEndian);
-    rest.remove_prefix(c.size);
+  for (const char16_t unit : to_utf16(lines)) {
+    const char high = static_cast<char>(unit >> 8), low = static_cast<char>(unit & 0xff);
+    bytes += encoding == TextEncoding::Utf16BigEndian ? std::string{high, low} : std::string{low, high};
   }
   return bytes;
 }
@@ -45,7 +34,7 @@ std::string TextEnd::encode(std::string_view text) const {
 TextEnd end_of_text(std::istream& bytes) {
   TextEnd end;
   end.size = static_cast<std::uint64_t>(std::max<std::streamoff>(bytes.seekg(0, std::ios::end).tellg(), 0));
-  end.encoding = encoding_of_text(bytes_between(bytes, 0, std::min<std::uint64_t>(end.size, text_piece_bytes)));
+  end.encoding = encoding_of_text(bytes_between(bytes, 0, std::min<std::uint64_t>(end.size, 4)));
   const std::string lf = end.encode("\n"), cr = end.encode("\r");
   const std::size_t unit = lf.size();
   constexpr std::uint64_t piece = 1 << 16;

@@ -212,6 +212,7 @@ TEST_CASE("the encoding and the ends of lines do not change a history") {
       CHECK(reading_of(variant).history == reading_of(text).history);
   }
   CHECK_THAT(problem_of("\x1f\x8b\x08"), Contains("gzip"));
+  CHECK_THAT(problem_of("(\xb5/\xfd"), Contains("h:1:2: found the byte 0xB5, which is not UTF-8"));  // zstd
 }
 
 TEST_CASE("an event means the same wherever a piece of the stream ends in it") {
