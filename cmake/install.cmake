@@ -76,6 +76,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)  # asks dpkg-shlibdeps for the packages of shared libraries
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_FAULTLINE_PACKAGE_NAME faultline)
+set(CPACK_DEBIAN_FAULTLINE_PACKAGE_DEPENDS libarchive13)  # loaded on demand, so dpkg-shlibdeps misses it
 set(CPACK_DEBIAN_FAULTLINE_PACKAGE_RECOMMENDS "faultline-mpi, chromium | www-browser")
 set(CPACK_DEBIAN_FAULTLINE_PACKAGE_SUGGESTS faultline-dev)
 set(CPACK_DEBIAN_FAULTLINE_PACKAGE_REPLACES faultline-dev)  # an older one has the examples
@@ -90,23 +91,8 @@ set(CPACK_COMPONENT_MPI_DESCRIPTION
   "Runs a scenario of Faultline for real, with one process in each rank of an
 Open MPI job. Also spreads many simulated runs over the ranks.")
 set(CPACK_DEBIAN_DEV_PACKAGE_NAME faultline-dev)
-set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "libc6-dev, make | ninja-build, libspdlog-dev, libxxhash-dev, zlib1g-dev")
-if(FAULTLINE_SODIUM)
-  string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libsodium-dev")
-endif()
-if(FAULTLINE_LIBARCHIVE)
-  set(CPACK_DEBIAN_FAULTLINE_PACKAGE_DEPENDS libarchive13)  # loaded on demand, so dpkg-shlibdeps misses it
-endif()
-set(CPACK_DEBIAN_FAULTLINE_PACKAGE_RECOMMENDS libdw1)  # for source lines
-if(FAULTLINE_NGHTTP2)
-  string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libnghttp2-dev")
-endif()
-if(FAULTLINE_YAML)
-  string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libyaml-cpp-dev")
-endif()
-if(FAULTLINE_ISAL)
-  string(APPEND CPACK_DEBIAN_DEV_PACKAGE_DEPENDS ", libisal-dev")
-endif()
+set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "libc6-dev, make | ninja-build, libdw-dev, libisal-dev, libnghttp2-dev, \
+libsodium-dev, libspdlog-dev, libxxhash-dev, libyaml-cpp-dev, zlib1g-dev")
 set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "faultline, libopenmpi-dev")
 set(CPACK_COMPONENT_DEV_DESCRIPTION
   "Headers, libraries and a CMake package, to write protocols of your own.

@@ -22,6 +22,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
       -P ${PROJECT_SOURCE_DIR}/cmake/vdso.cmake)
   add_library(faultline_kernel STATIC ${sources} ${made}/handlers.cpp ${made}/vdso.cpp)
   faultline_join(faultline_kernel 24 ${sources})
+  target_link_libraries(faultline_kernel PRIVATE dw)
 else()
   add_library(faultline_kernel STATIC ${folder}/impossible.cpp ${folder}/elf/elf_file.cpp)  # it has a fuzz target
 endif()

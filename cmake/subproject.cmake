@@ -18,8 +18,10 @@ if(NOT " ${CMAKE_CXX_FLAGS};${inherited_options}" MATCHES "[ ;]-O")
 endif()
 add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 
-# CMake has no package for these two, and the compiler would miss them only after minutes.
-foreach(header_and_package "xxhash.h;libxxhash-dev" "boost/beast.hpp;libboost-dev")
+# The compiler would miss these only after minutes.
+foreach(header_and_package "xxhash.h;libxxhash-dev" "boost/beast.hpp;libboost-dev" "archive.h;libarchive-dev"
+    "elfutils/libdwfl.h;libdw-dev" "isa-l/erasure_code.h;libisal-dev" "nghttp2/nghttp2.h;libnghttp2-dev"
+    "sodium.h;libsodium-dev" "yaml-cpp/parser.h;libyaml-cpp-dev")
   list(GET header_and_package 0 header)
   list(GET header_and_package 1 package)
   unset(faultline_header_folder)

@@ -1,13 +1,11 @@
 #include "kernel/elf/source_line.hpp"
 
-#include <filesystem>
-
-#include "kernel/elf/libdw.hpp"
-
-#ifdef FAULTLINE_HAS_LIBDW
+#include <dwarf.h>
+#include <elfutils/libdw.h>
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <filesystem>
 #include <fstream>
 #include <map>
 
@@ -19,13 +17,10 @@ namespace {
 /// Appends the inlined calls at the address, the outermost first. dwarf_getscopes() would skip Rust's namespaces.
 // NOLINTNEXTLINE(misc-no-recursion)
 bool find_inlined_calls(Dwarf_Die parent, Dwarf_Addr address, std::vector<Dwarf_Die>& calls) {
-  static const auto sibling_of = LIBDW(dwarf_siblingof);
-  static const auto has_address = LIBDW(dwarf_haspc);
-  static const auto tag_of = LIBDW(dwarf_tag);
   Dwarf_Die child{};
-  for (int ended = LIBDW(dwarf_child)(&parent, &child); ended == 0; ended = sibling_of(&child, &child)) {
-    const int tag = tag_of(&child);
-    if (has_address(&child, address) == 1) {
+  for (int ended = dwarf_child(&parent, &child); ended == 0; ended = dwarf_siblingof(&child, &child)) {
+    const int tag = dwarf_tag(&child);
+    if (dwarf_haspc(&child, address) == 1) {
       if (tag == DW_TAG_inlined_subroutine) calls.push_back(child);
       find_inlined_calls(child, address, calls);
       return true;
@@ -39,14 +34,14 @@ bool find_inlined_calls(Dwarf_Die parent, Dwarf_Addr address, std::vector<Dwarf_
 Dwarf_Word number_in(Dwarf_Die& entry, unsigned name) {
   Dwarf_Attribute attribute{};
   Dwarf_Word number = 0;
-  LIBDW(dwarf_formudata)(LIBDW(dwarf_attr)(&entry, name, &attribute), &number);
+  dwarf_formudata(dwarf_attr(&entry, name, &attribute), &number);
   return number;
 }
 
 std::string symbol_of(Dwarf_Die& call) {
   Dwarf_Attribute attribute{};
   for (const unsigned name : {DW_AT_linkage_name, DW_AT_name})
-    if (const char* text = LIBDW(dwarf_formstring)(LIBDW(dwarf_attr_integrate)(&call, name, &attribute))) return text;
+    if (const char* text = dwarf_formstring(dwarf_attr_integrate(&call, name, &attribute))) return text;
   return {};
 }
 
@@ -56,22 +51,22 @@ struct SourceLines::Units {
   /// clang writes no table of address ranges, so this asks each compilation unit.
   explicit Units(const std::string& path)
       : descriptor(open(path.c_str(), O_RDONLY | O_CLOEXEC)),
-        dwarf(LIBDW(dwarf_begin)(descriptor, DWARF_C_READ)) {
+        dwarf(dwarf_begin(descriptor, DWARF_C_READ)) {
     if (!dwarf) return;
     std::ifstream file(path, std::ios::binary);
     sections = ElfFile(file).sections();
     Dwarf_Die unit{};
-    for (Dwarf_CU* cu = nullptr; LIBDW(dwarf_get_units)(dwarf, cu, &cu, nullptr, nullptr, &unit, nullptr) == 0;) {
+    for (Dwarf_CU* cu = nullptr; dwarf_get_units(dwarf, cu, &cu, nullptr, nullptr, &unit, nullptr) == 0;) {
       Dwarf_Addr base = 0, begin = 0, end = 0;
-      for (std::ptrdiff_t next = LIBDW(dwarf_ranges)(&unit, 0, &base, &begin, &end); next > 0;
-           next = LIBDW(dwarf_ranges)(&unit, next, &base, &begin, &end))
+      for (std::ptrdiff_t next = dwarf_ranges(&unit, 0, &base, &begin, &end); next > 0;
+           next = dwarf_ranges(&unit, next, &base, &begin, &end))
         by_end.try_emplace(end, unit);
     }
   }
   Units(const Units&) = delete;
   Units& operator=(const Units&) = delete;
   ~Units() {
-    LIBDW(dwarf_end)(dwarf);
+    dwarf_end(dwarf);
     if (descriptor >= 0) close(descriptor);
   }
 
@@ -88,16 +83,15 @@ struct SourceLines::Units {
   std::map<Dwarf_Addr, Dwarf_Die> by_end;  ///< of each of their address ranges
 };
 
-SourceLines::SourceLines(const std::string& path) : units_(libdw_handle() ? std::make_shared<Units>(path) : nullptr) {}
+SourceLines::SourceLines(const std::string& path) : units_(std::make_shared<Units>(path)) {}
 
 std::pair<std::string, std::uint32_t> SourceLines::at(std::uint64_t offset) const {
-  if (!units_) return {};
   const Dwarf_Addr address = units_->linked_address_of(offset);
   const auto unit = units_->by_end.upper_bound(address);
   if (unit == units_->by_end.end()) return {};
-  Dwarf_Line* const line = LIBDW(dwarf_getsrc_die)(&unit->second, address);
-  const char* const file = line ? LIBDW(dwarf_linesrc)(line, nullptr, nullptr) : nullptr;
-  if (int number = 0; file && LIBDW(dwarf_lineno)(line, &number) == 0) return {file, number};
+  Dwarf_Line* const line = dwarf_getsrc_die(&unit->second, address);
+  const char* const file = line ? dwarf_linesrc(line, nullptr, nullptr) : nullptr;
+  if (int number = 0; file && dwarf_lineno(line, &number) == 0) return {file, number};
   return {};
 }
 
@@ -110,24 +104,19 @@ std::vector<StackFrame> SourceLines::frames_at(std::uint64_t offset) const {
   std::vector<Dwarf_Die> calls;
   find_inlined_calls(unit, address, calls);
   Dwarf_Files* files = nullptr;
-  LIBDW(dwarf_getsrcfiles)(&unit, &files, nullptr);
+  dwarf_getsrcfiles(&unit, &files, nullptr);
   for (auto call = calls.rbegin(); call != calls.rend(); ++call) {
     frames.back().function = symbol_of(*call);
-    const char* const caller = LIBDW(dwarf_filesrc)(files, number_in(*call, DW_AT_call_file), nullptr, nullptr);
+    const char* const caller = dwarf_filesrc(files, number_in(*call, DW_AT_call_file), nullptr, nullptr);
     frames.push_back(
         {.file = caller ? caller : "", .line = static_cast<std::uint32_t>(number_in(*call, DW_AT_call_line))});
   }
   return frames;
 }
 
-}  // namespace faultline::nodes::os
-#else
-faultline::nodes::os::SourceLines::SourceLines(const std::string&) {}
-std::pair<std::string, std::uint32_t> faultline::nodes::os::SourceLines::at(std::uint64_t) const { return {}; }
-std::vector<faultline::StackFrame> faultline::nodes::os::SourceLines::frames_at(std::uint64_t) const { return {{}}; }
-#endif
-
-std::string faultline::nodes::os::source_line_at(const std::string& path, std::uint64_t offset) {
+std::string source_line_at(const std::string& path, std::uint64_t offset) {
   const auto [file, line] = SourceLines(path).at(offset);
   return file.empty() ? "" : std::filesystem::path(file).filename().string() + ":" + std::to_string(line);
 }
+
+}  // namespace faultline::nodes::os

@@ -12,7 +12,7 @@ namespace faultline::nodes::os {
 class SourceLines {
  public:
   explicit SourceLines(const std::string& path);
-  /// The path and line of the instruction at this offset in the file. Empty without debug information or libdw.
+  /// The path and line of the instruction at this offset in the file. Empty without debug information.
   std::pair<std::string, std::uint32_t> at(std::uint64_t offset) const;
   /// The inlined functions at the offset, the innermost first and with mangled names. The last frame, that of the
   /// enclosing function, has no name.

@@ -2,7 +2,7 @@
 //
 // The text of describe() enters the trace, so it must be the same on every host. There, a word on the stack counts as
 // a return address only if it follows a call of the function that was named last. This needs neither frame pointers nor
-// unwind tables, and ends at the first call through a function pointer. stack_of() is complete, but needs libdw.
+// unwind tables, and ends at the first call through a function pointer. stack_of() is complete, and uses libdw.
 #pragma once
 #include <map>
 
@@ -17,7 +17,7 @@ class Backtracer {
  public:
   explicit Backtracer(Store& store) : store_(store) {}
 
-  /// Source lines depend on whether the host has libdw, so they must not enter the trace.
+  /// Source lines depend on the version of libdw, so they must not enter the trace.
   enum class Lines : std::uint8_t { No, Yes };
   /// Returns "in lock+0x1c, called from add+0x2a", or "at 0x7fffe1000a3c" without a symbol. With lines, it returns
   /// "at job.c:12" for the first caller that has one.

@@ -1,9 +1,9 @@
 #include "kernel/ptrace/unwind.hpp"
 
+#include <elfutils/libdwfl.h>
+
 #include <array>
 #include <utility>
-
-#include "kernel/elf/libdw.hpp"
 
 namespace faultline::nodes::os {
 namespace {
@@ -25,7 +25,6 @@ std::vector<Address> unwind_by_frame_pointers(const Tracee& tracee) {
   return calls;
 }
 
-#ifdef FAULTLINE_HAS_LIBDW
 namespace {
 
 bool read_stack_word(Dwfl* /*session*/, Dwarf_Addr address, Dwarf_Word* word, void* tracee) {
@@ -41,14 +40,14 @@ bool give_registers(Dwfl_Thread* thread, void* tracee) {
   const user_regs_struct& r = static_cast<const Tracee*>(tracee)->registers;
   const std::array<Dwarf_Word, 17> numbered{r.rax, r.rdx, r.rcx, r.rbx, r.rsi, r.rdi, r.rbp, r.rsp, r.r8,
                                             r.r9,  r.r10, r.r11, r.r12, r.r13, r.r14, r.r15, r.rip};  // as in the psABI
-  return LIBDW(dwfl_thread_state_registers)(thread, 0, numbered.size(), numbered.data());
+  return dwfl_thread_state_registers(thread, 0, numbered.size(), numbered.data());
 }
 
 int add_frame(Dwfl_Frame* frame, void* result) {
   auto& calls = *static_cast<std::vector<Address>*>(result);
   Dwarf_Addr address = 0;
   bool is_current = false;
-  if (!LIBDW(dwfl_frame_pc)(frame, &address, &is_current)) return DWARF_CB_ABORT;
+  if (!dwfl_frame_pc(frame, &address, &is_current)) return DWARF_CB_ABORT;
   calls.push_back(is_current ? address : address - 1);
   return calls.size() < most_frames ? DWARF_CB_OK : DWARF_CB_ABORT;
 }
@@ -65,21 +64,14 @@ std::vector<Address> unwind_by_tables(const Tracee& tracee, const std::map<Addre
       .set_initial_registers = give_registers,
       .detach = nullptr,
       .thread_detach = nullptr};
-  if (!libdw_handle()) return unwind_by_frame_pointers(tracee);
-  Dwfl* const session = LIBDW(dwfl_begin)(&no_debug_files);
-  for (const auto& [base, path] : binaries)
-    LIBDW(dwfl_report_elf)(session, path.c_str(), path.c_str(), -1, base, false);
-  LIBDW(dwfl_report_end)(session, nullptr, nullptr);
+  Dwfl* const session = dwfl_begin(&no_debug_files);
+  for (const auto& [base, path] : binaries) dwfl_report_elf(session, path.c_str(), path.c_str(), -1, base, false);
+  dwfl_report_end(session, nullptr, nullptr);
   std::vector<Address> calls;
-  if (LIBDW(dwfl_attach_state)(session, nullptr, 1, &one_thread, const_cast<Tracee*>(&tracee)))
-    LIBDW(dwfl_getthread_frames)(session, 1, add_frame, &calls);
-  LIBDW(dwfl_end)(session);
+  if (dwfl_attach_state(session, nullptr, 1, &one_thread, const_cast<Tracee*>(&tracee)))
+    dwfl_getthread_frames(session, 1, add_frame, &calls);
+  dwfl_end(session);
   return calls.empty() ? unwind_by_frame_pointers(tracee) : calls;
 }
-#else
-std::vector<Address> unwind_by_tables(const Tracee& tracee, const std::map<Address, std::string>& /*binaries*/) {
-  return unwind_by_frame_pointers(tracee);
-}
-#endif
 
 }  // namespace faultline::nodes::os

@@ -10,7 +10,7 @@ namespace faultline::nodes::os {
 
 /// Follows rbp, which Go always maintains.
 std::vector<Address> unwind_by_frame_pointers(const Tracee&);
-/// Uses the unwind tables of the host files that are loaded at these addresses. Without libdw, it follows rbp.
+/// Uses the unwind tables of the host files that are loaded at these addresses. Without tables, it follows rbp.
 std::vector<Address> unwind_by_tables(const Tracee&, const std::map<Address, std::string>& binaries);
 
 }  // namespace faultline::nodes::os

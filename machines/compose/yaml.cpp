@@ -1,7 +1,6 @@
 // yaml.cpp: builds a Tree from the events of yaml-cpp, whose own nodes have no merge keys and allow duplicate keys.
 #include "machines/compose/tree.hpp"
 
-#ifdef FAULTLINE_HAS_YAML
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/parser.h>
@@ -175,8 +174,3 @@ Tree parse_yaml(const std::string& text) {
 }
 
 }  // namespace faultline::tools::compose
-#else
-faultline::tools::compose::Tree faultline::tools::compose::parse_yaml(const std::string&) {
-  throw Error{{}, "this build cannot read Compose files; install libyaml-cpp-dev, and build Faultline again"};
-}
-#endif

@@ -18,8 +18,6 @@ void ExpansionLimit::add_output(std::uint64_t bytes) {
   output_ += bytes;
 }
 
-#if __has_include(<archive.h>)
-
 constexpr std::size_t archive_reader_block_size = 1 << 16;
 
 ArchiveReader::ArchiveReader(const std::string& file, Format format)
@@ -67,14 +65,6 @@ long ArchiveReader::check(long result) const {
   const char* const cause = LIBARCHIVE(archive_error_string)(archive_.get());
   throw std::runtime_error(cause ? cause : "the archive cannot be decoded");
 }
-
-#else
-
-ArchiveReader::ArchiveReader(const std::string&, Format) { throw std::runtime_error(libarchive_is_missing); }
-std::optional<ArchiveReader::Entry> ArchiveReader::next() { throw std::runtime_error(libarchive_is_missing); }
-std::string ArchiveReader::read() { throw std::runtime_error(libarchive_is_missing); }
-
-#endif
 
 void ArchiveReader::save(const std::string& path) {
   const auto require = [&](bool succeeded) {

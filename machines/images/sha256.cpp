@@ -1,19 +1,15 @@
 #include "machines/images/sha256.hpp"
 
-#include <array>
-#include <stdexcept>
-#include <utility>
-
-#if __has_include(<sodium.h>)
 #include <sodium.h>
-#endif
+
+#include <array>
+#include <utility>
 
 namespace faultline::tools {
 
 constexpr std::size_t sha256_digits = 64;
 
-std::string sha256_of_stream([[maybe_unused]] const std::function<std::string()>& read) {
-#if __has_include(<sodium.h>)
+std::string sha256_of_stream(const std::function<std::string()>& read) {
   crypto_hash_sha256_state state;
   crypto_hash_sha256_init(&state);
   for (std::string part = read(); !part.empty(); part = read())
@@ -22,9 +18,6 @@ std::string sha256_of_stream([[maybe_unused]] const std::function<std::string()>
   crypto_hash_sha256_final(&state, digest.data());
   std::array<char, sha256_digits + 1> text{};
   return sodium_bin2hex(text.data(), text.size(), digest.data(), digest.size());
-#else
-  throw std::runtime_error("container images need libsodium; install libsodium-dev and build again");
-#endif
 }
 
 std::string sha256_of(std::string_view bytes) {

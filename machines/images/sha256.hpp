@@ -6,7 +6,7 @@
 
 namespace faultline::tools {
 
-/// Hashes what `read` returns, up to its first empty result. Throws std::runtime_error in a build without libsodium.
+/// Hashes what `read` returns, up to its first empty result.
 std::string sha256_of_stream(const std::function<std::string()>& read);
 std::string sha256_of(std::string_view bytes);
 bool is_sha256(std::string_view text);

@@ -1,18 +1,14 @@
-// libarchive.hpp: loads libarchive on first use. It depends on libxml2 and ICU, which would add 40 MB to every command.
+// libarchive.hpp: loads libarchive on first use. It depends on libxml2 and ICU, which would add 40 MB of address space
+// to every command, and a sixth to its start-up time.
 #pragma once
+#include <archive.h>
+#include <archive_entry.h>
+#include <dlfcn.h>
+
 #include <stdexcept>
 #include <string>
 
-#if __has_include(<archive.h>)
-#include <archive.h>
-#include <archive_entry.h>
-#endif
-#include <dlfcn.h>
-
 namespace faultline::tools {
-
-inline constexpr const char* libarchive_is_missing =
-    "this program was built without libarchive; install libarchive-dev, and build again";
 
 inline void* libarchive_symbol(const char* name) {
   void* const library = dlopen("libarchive.so.13", RTLD_NOW | RTLD_LOCAL);

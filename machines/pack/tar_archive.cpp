@@ -1,10 +1,5 @@
 #include "machines/pack/tar_archive.hpp"
 
-#include <stdexcept>
-
-#include "machines/pack/libarchive.hpp"
-
-#ifdef FAULTLINE_HAS_LIBARCHIVE
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -14,7 +9,9 @@
 #include <fstream>
 #include <memory>
 #include <sstream>
+#include <stdexcept>
 
+#include "machines/pack/libarchive.hpp"
 #include "sim/core/hash.hpp"
 #include "tools/trace/text.hpp"
 
@@ -211,18 +208,3 @@ void extract_tar_archive(const std::string& file, const std::string& target, con
 }
 
 }  // namespace faultline::tools
-
-#else
-
-namespace faultline::tools {
-
-void write_tar_archive(const std::string&, const std::map<std::string, TarMember>&) {
-  throw std::runtime_error(libarchive_is_missing);
-}
-void extract_tar_archive(const std::string&, const std::string&, const std::atomic<bool>&) {
-  throw std::runtime_error(libarchive_is_missing);
-}
-
-}  // namespace faultline::tools
-
-#endif

@@ -4,7 +4,6 @@
 // in the trailers, so they complete the response.
 #include "machines/rpc/protocols.hpp"
 
-#ifdef FAULTLINE_HAS_NGHTTP2
 #include <nghttp2/nghttp2.h>
 
 #include <map>
@@ -233,6 +232,3 @@ class Http2Decoder final : public Decoder {
 std::unique_ptr<Decoder> make_http2_decoder() { return std::make_unique<Http2Decoder>(); }
 
 }  // namespace faultline::rpc
-#else
-std::unique_ptr<faultline::rpc::Decoder> faultline::rpc::make_http2_decoder() { return nullptr; }
-#endif

@@ -21,7 +21,7 @@ inline constexpr std::uint64_t postgres_ssl_request = 80877103, postgres_gss_req
 constexpr bool is_postgres_version(std::uint64_t code) { return code >> 16 == 3; }
 
 std::unique_ptr<Decoder> make_http1_decoder();
-/// The client's bytes must begin with http2_preface. Null in a build without nghttp2.
+/// The client's bytes must begin with http2_preface.
 std::unique_ptr<Decoder> make_http2_decoder();
 std::unique_ptr<Decoder> make_postgres_decoder();
 std::unique_ptr<Decoder> make_resp_decoder();

@@ -319,9 +319,6 @@ struct CodedStore {
   }
 
   std::optional<std::string> problem(std::uint32_t) const {
-    if (!ErasureCode::is_available())
-      return "CodedStore needs the ISA-L library, but this program was built without it; install the package "
-             "libisal-dev and rebuild";
     if (*data == 0 || *data > ErasureCode::most_data || *parity > ErasureCode::most_parity)
       return "CodedStore.data must be 1 to 20, and CodedStore.parity 0 to 4";
     if (*tries == 0) return "CodedStore.tries is 0, expected at least 1";

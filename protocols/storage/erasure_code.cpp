@@ -1,11 +1,9 @@
-// Reed-Solomon codes over GF(2^8) by the library ISA-L (Reed and Solomon, SIAM 1960). Without the library, each
-// function says so.
+// Reed-Solomon codes over GF(2^8) by the library ISA-L (Reed and Solomon, SIAM 1960).
 #include "protocols/storage/erasure_code.hpp"
 
-#include <stdexcept>
-
-#if __has_include(<isa-l/erasure_code.h>)
 #include <isa-l/erasure_code.h>
+
+#include <stdexcept>
 
 namespace faultline {
 namespace {
@@ -36,8 +34,6 @@ Matrix code_matrix(const ErasureCode& code) {
 
 }  // namespace
 
-bool ErasureCode::is_available() { return true; }
-
 std::vector<std::string> ErasureCode::encode(std::string_view object) const {
   const std::size_t size = (object.size() + data - 1) / data;
   std::string padded(object);
@@ -67,17 +63,3 @@ std::string ErasureCode::decode(const std::map<std::uint64_t, std::string>& bloc
 }
 
 }  // namespace faultline
-
-#else
-
-namespace faultline {
-
-bool ErasureCode::is_available() { return false; }
-std::vector<std::string> ErasureCode::encode(std::string_view) const { throw std::logic_error("built without ISA-L"); }
-std::string ErasureCode::decode(const std::map<std::uint64_t, std::string>&, std::uint64_t) const {
-  throw std::logic_error("built without ISA-L");
-}
-
-}  // namespace faultline
-
-#endif

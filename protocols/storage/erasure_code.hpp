@@ -15,8 +15,6 @@ namespace faultline {
 struct ErasureCode {
   std::uint64_t data, parity;
 
-  /// Was Faultline built with ISA-L? Otherwise encode() and decode() throw std::logic_error.
-  static bool is_available();
   /// Up to these numbers, every choice of `data` blocks is known to be enough.
   static constexpr std::uint64_t most_data = 20, most_parity = 4;
 

@@ -1,12 +1,10 @@
 #include "sim/process/signature_scheme.hpp"
 
+#include <sodium.h>
+
 #include <array>
 #include <bit>
 #include <stdexcept>
-#if __has_include(<sodium.h>)
-#include <sodium.h>
-#define FAULTLINE_HAS_SODIUM
-#endif
 
 #include "sim/core/codec.hpp"
 #include "sim/core/hash.hpp"
@@ -14,7 +12,6 @@
 
 namespace faultline {
 
-#ifdef FAULTLINE_HAS_SODIUM
 static std::array<unsigned char, 32> secret_bytes(Key key) {
   static_assert(crypto_sign_SEEDBYTES == 32 && crypto_auth_KEYBYTES == 32);
   Draws draws(key);
@@ -22,7 +19,6 @@ static std::array<unsigned char, 32> secret_bytes(Key key) {
   for (std::uint64_t& part : random) part = draws.next();
   return std::bit_cast<std::array<unsigned char, 32>>(random);
 }
-#endif
 
 struct SignatureScheme::KeyPair {
   std::array<unsigned char, 32> open;
@@ -30,32 +26,23 @@ struct SignatureScheme::KeyPair {
 };
 
 SignatureScheme::SignatureScheme(std::uint64_t seed, SignatureKind kind) : seed_(seed), kind_(kind) {
-#ifdef FAULTLINE_HAS_SODIUM
   static_assert(sizeof KeyPair::open == crypto_sign_PUBLICKEYBYTES &&
                 sizeof KeyPair::secret == crypto_sign_SECRETKEYBYTES);
   if (kind == SignatureKind::Ed25519 && sodium_init() < 0) throw std::runtime_error("libsodium does not work here");
-#else
-  if (kind == SignatureKind::Ed25519)
-    throw std::invalid_argument(
-        "/protocol/signatures: \"ed25519\" needs libsodium. Install libsodium-dev and build again");
-#endif
 }
 SignatureScheme::~SignatureScheme() = default;
 
 /// The key pair of a process depends only on the seed of the run and on the process.
 const SignatureScheme::KeyPair& SignatureScheme::keys_of(ProcessId p) const {
   const auto [at, is_new] = keys_.try_emplace(p);
-#ifdef FAULTLINE_HAS_SODIUM
   if (is_new) {
     const auto bytes = secret_bytes(Key(seed_, stream("signing key")).of(index(p)));
     crypto_sign_seed_keypair(at->second.open.data(), at->second.secret.data(), bytes.data());
   }
-#endif
   return at->second;
 }
 
 std::string SignatureScheme::sign(ProcessId signer, std::string_view text) const {
-#ifdef FAULTLINE_HAS_SODIUM
   if (kind_ == SignatureKind::Ed25519) {
     std::string signature(crypto_sign_BYTES, '\0');
     crypto_sign_detached(reinterpret_cast<unsigned char*>(signature.data()), nullptr,
@@ -63,32 +50,27 @@ std::string SignatureScheme::sign(ProcessId signer, std::string_view text) const
                          keys_of(signer).secret.data());
     return signature;
   }
-#endif
   const std::uint64_t mark = Key(seed_, stream("signature")).of(index(signer), hash_of(text)).value;
   return {reinterpret_cast<const char*>(&mark), sizeof mark};
 }
 
 bool SignatureScheme::verify(ProcessId signer, std::string_view text, std::string_view signature) const {
-#ifdef FAULTLINE_HAS_SODIUM
   if (kind_ == SignatureKind::Ed25519)
     return signature.size() == crypto_sign_BYTES &&
            crypto_sign_verify_detached(reinterpret_cast<const unsigned char*>(signature.data()),
                                        reinterpret_cast<const unsigned char*>(text.data()), text.size(),
                                        keys_of(signer).open.data()) == 0;
-#endif
   return signature == sign(signer, text);
 }
 
 std::string SignatureScheme::mac(ProcessId from, ProcessId to, std::string_view text) const {
   const Key key = Key(seed_, stream("link key")).of(index(from), index(to));
-#ifdef FAULTLINE_HAS_SODIUM
   if (kind_ == SignatureKind::Ed25519) {
     std::string code(crypto_auth_BYTES, '\0');
     crypto_auth(reinterpret_cast<unsigned char*>(code.data()), reinterpret_cast<const unsigned char*>(text.data()),
                 text.size(), secret_bytes(key).data());
     return code;
   }
-#endif
   const std::uint64_t mark = key.of(hash_of(text)).value;
   return {reinterpret_cast<const char*>(&mark), sizeof mark};
 }

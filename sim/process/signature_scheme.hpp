@@ -19,7 +19,6 @@ enum class SignatureKind : std::uint8_t {
 
 class SignatureScheme {
  public:
-  /// Throws std::invalid_argument if this program was built without the kind.
   explicit SignatureScheme(std::uint64_t seed, SignatureKind = SignatureKind::Ideal);
   ~SignatureScheme();
   SignatureScheme(const SignatureScheme&) = delete;

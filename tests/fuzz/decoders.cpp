@@ -16,7 +16,6 @@ constexpr std::string_view end_of_turn = "\xfe\xfd";
 
 rpc::Messages decode_in_pieces(MakeDecoder make, std::string_view conversation, std::size_t piece) {
   const auto decoder = make();
-  expect(decoder != nullptr, "this build has no nghttp2; install libnghttp2-dev");
   rpc::Messages messages;
   for (bool is_client = true; !conversation.empty(); is_client = !is_client) {
     std::string_view turn = rpc::take_bytes(conversation, conversation.find(end_of_turn));

@@ -10,7 +10,6 @@
 #include "sim/fault/fault.hpp"
 #include "sim/recording/scheduled.hpp"
 #include "sim/scenario/deploy.hpp"
-#include "tests/support/erasure_codes.hpp"
 #include "tests/support/processes.hpp"
 
 using namespace faultline;
@@ -94,7 +93,6 @@ double measured_life(const ErasureCode& code, std::uint64_t seed) {
 }  // namespace
 
 TEST_CASE("an object lives as long as the Markov model says", "[slow]") {
-  if (testing::skip_without_erasure_codes()) return;
   know_protocols();
   constexpr int runs = 100;  // so the standard error is 10 %
   for (const ErasureCode code : {ErasureCode{4, 1}, ErasureCode{3, 2}}) {

@@ -9,7 +9,6 @@
 #include "protocols/storage/versions.hpp"
 #include "sim/process/item.hpp"
 #include "sim/process/world.hpp"
-#include "tests/support/erasure_codes.hpp"
 #include "tests/support/processes.hpp"
 
 using namespace faultline;
@@ -136,7 +135,6 @@ TEST_CASE("merging versions keeps those that no other version includes") {
 }
 
 TEST_CASE("any choice of enough blocks gives the object back") {
-  if (testing::skip_without_erasure_codes()) return;
   const std::string object = "forty-two bytes, which 5 does not divide..";
   for (const ErasureCode code : {ErasureCode{1, 2}, ErasureCode{4, 1}, ErasureCode{5, 3}, ErasureCode{20, 4}}) {
     const auto blocks = code.encode(object);
@@ -173,7 +171,6 @@ TEST_CASE("a replica and its stand-in have one copy together") {
 }
 
 TEST_CASE("a process that lacks a block makes it of the blocks of others") {
-  if (testing::skip_without_erasure_codes()) return;
   know_protocols();
   World world(5, "CodedStore");
   const Payload object = Item{p0, 1, "a text that is cut into three blocks"};

@@ -18,7 +18,7 @@ import tempfile
 import zipfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-LOADED_ON_DEMAND = ["libarchive.so.13", "libdw.so.1"]  # with dlopen(), so ldd does not list them
+LOADED_ON_DEMAND = ["libarchive.so.13"]  # with dlopen(), so ldd does not list it
 GLIBC = re.compile(r"(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|util))\.so\.\d+")
 DT_RELR_GLIBC_MINOR = 36  # the release that introduced the symbol version GLIBC_ABI_DT_RELR
 METADATA = """\
