@@ -93,35 +93,13 @@ template <class T> consteval bool has_plain_fields() {
   else return takes_one_value_for_each<T, std::make_index_sequence<count>>;
 }
 
-/// The number of fields of a struct that may have C arrays. Empty braces stand for a whole array. Returns 0 if there
-/// are too many fields, or if one has no default constructor.
-template <class T> consteval std::size_t count_whole_fields() {
-  // A pack cannot expand to empty braces.
-#define FAULTLINE_TRY(count, ...) \
-  if (requires { T{__VA_ARGS__}; } && !requires { T{__VA_ARGS__, reflect::detail::Any{}}; }) return count
-  FAULTLINE_TRY(1, {});
-  FAULTLINE_TRY(2, {}, {});
-  FAULTLINE_TRY(3, {}, {}, {});
-  FAULTLINE_TRY(4, {}, {}, {}, {});
-  FAULTLINE_TRY(5, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(6, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(7, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(8, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(9, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(10, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(11, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(12, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(13, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(14, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(15, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(16, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(17, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(18, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(19, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-  FAULTLINE_TRY(20, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {});
-#undef FAULTLINE_TRY
-  return 0;
-}
+struct AnyArrayField {
+  template <class... F> auto operator()(const F&... /*fields*/) const {
+    return std::bool_constant<(std::is_array_v<F> || ...)>{};
+  }
+};
+template <class T>
+concept HasCArray = !HasBase<T> && decltype(reflect::with_fields(std::declval<const T&>(), AnyArrayField{}))::value;
 
 /// Counts the fields before the first one that does not fit. Unlike reflect::FieldsOf, it can look at bit-fields.
 struct FitFields {
@@ -171,11 +149,9 @@ template <class Struct, FieldName name, class Type> void refuse_field() {
 template <class Struct, FieldName name, class Type> void refuse_array() {
   static_assert(can_be_field<Struct, name, Type>, "a field of this struct is a C array: write std::array");
 }
-template <class T, std::size_t fields> void refuse_first_unfit() {
-  constexpr std::size_t at =
-      decltype(reflect::with_fields<const T, shape::FitFields, fields>(std::declval<const T&>(), {}))::value;
-  constexpr std::string_view name = reflect::detail::name_among<T, at, fields>;
-  using Field = decltype(reflect::with_fields<T, reflect::detail::FieldAt<at>, fields>(std::declval<T&>(), {}));
+template <class T> void refuse_first_unfit() {
+  constexpr std::string_view name = reflect::detail::name_at<T, shape::first_unfit<T>>;
+  using Field = decltype(reflect::field<shape::first_unfit<T>>(std::declval<T&>()));
   using Type = std::remove_cvref_t<Field>;
   if constexpr (std::is_array_v<Type>) refuse_array<T, FieldName<name.size()>(name), Type>();
   else refuse_field<T, FieldName<name.size()>(name), Type>();
@@ -183,18 +159,12 @@ template <class T, std::size_t fields> void refuse_first_unfit() {
 template <class T> void refuse_fields() {
   if constexpr (has_fit_fields<T>()) {
     static_assert(has_whole_fit_fields<T>(), "a field of this struct is a bit-field: remove its width");
-  } else if constexpr (is_plain_struct<T>) {
-    refuse_first_unfit<T, reflect::field_count<T>>();
-  } else if constexpr (!shape::HasBase<T> && shape::count_whole_fields<T>() > 0) {
-    refuse_first_unfit<T, shape::count_whole_fields<T>()>();
-  } else if constexpr (reflect::field_count<T> > reflect::most_fields) {
-    static_assert(is_plain_struct<T>,
-                  "this struct has more than 64 fields; split it into two structs. If a field is a "
-                  "C array, write std::array");
+  } else if constexpr (is_plain_struct<T> || shape::HasCArray<T>) {
+    refuse_first_unfit<T>();
   } else if constexpr (shape::HasBase<T>) {
     static_assert(is_plain_struct<T>, "this struct has a base class: make it a field");
   } else {
-    static_assert(is_plain_struct<T>, "a field of this struct is a C array: write std::array");
+    static_assert(is_plain_struct<T>, "this struct has more than 64 fields; split it into two structs");
   }
 }
 

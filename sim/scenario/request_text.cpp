@@ -1,5 +1,8 @@
 #include "sim/scenario/request_text.hpp"
 
+#include <sodium.h>
+
+#include <algorithm>
 #include <charconv>
 #include <cstdint>
 #include <stdexcept>
@@ -12,7 +15,6 @@ namespace faultline::request_text {
 namespace {
 
 constexpr std::string_view letters_and_digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
-constexpr std::string_view base64_digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
 /// "{name}", "{form name}" or "{form 'text'}".
 struct RequestPlaceholder {
@@ -159,32 +161,23 @@ bool is_whole_number(std::string_view text) {
 }
 
 std::string to_base64(std::string_view bytes) {
-  std::string text;
-  std::uint32_t bits = 0, count = 0;
-  for (const char byte : bytes) {
-    bits = bits << 8U | static_cast<unsigned char>(byte);
-    for (count += 8; count >= 6; count -= 6) text += base64_digits[bits >> (count - 6) & 63U];
-  }
-  if (count > 0) text += base64_digits[bits << (6 - count) & 63U];
-  while (text.size() % 4 != 0) text += '=';
-  return text;
+  std::string text(sodium_base64_encoded_len(bytes.size(), sodium_base64_VARIANT_ORIGINAL), '\0');
+  return sodium_bin2base64(text.data(), text.size(), reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(),
+                           sodium_base64_VARIANT_ORIGINAL);
 }
 
 std::optional<std::string> from_base64(std::string_view text) {
   if (text.size() % 4 == 0 && text.ends_with('=')) text.remove_suffix(text.ends_with("==") ? 2 : 1);
-  std::string bytes;
-  std::uint32_t bits = 0, count = 0;
-  for (const char c : text) {
-    const std::size_t digit = c == '-' ? 62 : c == '_' ? 63 : base64_digits.find(c);
-    if (digit == std::string_view::npos) return {};
-    bits = bits << 6U | static_cast<std::uint32_t>(digit);
-    count += 6;
-    if (count < 8) continue;
-    count -= 8;
-    bytes += static_cast<char>(bits >> count & 255U);
-  }
-  if (count == 6 || (bits & ((1U << count) - 1)) != 0) return {};
-  return bytes;
+  // libsodium 1.0.18 takes the bytes beyond ASCII for digits.
+  if (std::ranges::any_of(text, [](unsigned char c) { return c >= 0x80; })) return {};
+  std::string digits(text), bytes(text.size(), '\0');
+  std::ranges::replace(digits, '-', '+');
+  std::ranges::replace(digits, '_', '/');
+  std::size_t size = 0;
+  if (sodium_base642bin(reinterpret_cast<unsigned char*>(bytes.data()), bytes.size(), digits.data(), digits.size(),
+                        nullptr, &size, nullptr, sodium_base64_VARIANT_ORIGINAL_NO_PADDING) != 0)
+    return {};
+  return bytes.substr(0, size);
 }
 
 std::string percent_encoded(std::string_view bytes, std::string_view kept) {
