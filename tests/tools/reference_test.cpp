@@ -120,7 +120,7 @@ TEST_CASE("a port is described with the fields of its events", "[reference]") {
   CHECK_THAT(call("describe PerfectLink").out, Contains("Send{to, message}") && Contains("Deliver{from, message}"));
   know_protocols();
   for (const PortInfo* port : catalog().ports()) {
-    const auto about = nlohmann::json::parse(tools::describe_port(*port));
+    const auto about = tools::describe_port(*port);
     for (const auto& types : {port->requests, port->indications}) {
       for (const Type* type : types) {
         const std::string name(type->name.substr(type->name.rfind(':') + 1));

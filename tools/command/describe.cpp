@@ -25,7 +25,7 @@ using nlohmann::ordered_json;
 using namespace description_text;
 
 struct Described {
-  std::string about;  // JSON
+  ordered_json about;
   void (*print)(const ordered_json&, const Console&);
 };
 
@@ -39,12 +39,12 @@ std::optional<Described> answer(const std::string& name) {
     if (s.name != name && s.file != name) continue;
     const ordered_json about{
         {"kind", "scenario"}, {"name", s.name}, {"file", s.file}, {"protocol", s.protocol}, {"about", s.about}};
-    return Described{json_document(about) + "\n", print_scenario};
+    return Described{about, print_scenario};
   }
   for (const RunValue& v : values_of({})) {
     if (v.name != name) continue;
     const ordered_json about{{"kind", "value"}, {"name", v.name}, {"unit", v.unit}, {"text", v.text}};
-    return Described{json_document(about) + "\n", print_value};
+    return Described{about, print_value};
   }
   if (auto key = describe_key(name)) return Described{*std::move(key), print_key};
   return std::nullopt;
@@ -91,7 +91,7 @@ std::optional<Described> answer_to_words(const std::string& words) {
   if (matches.size() == 1) return answer(std::string(matches[0]->name));
   ordered_json about{{"kind", "matches"}, {"name", words}};
   for (const Algorithm* a : matches) about["algorithms"].push_back(a->name);
-  return Described{json_document(about) + "\n", print_matching};
+  return Described{about, print_matching};
 }
 
 std::optional<Described> describe_concept(const std::string& name) {
@@ -102,14 +102,14 @@ std::optional<Described> describe_concept(const std::string& name) {
                            {"text", found->text},
                            {"command", found->command},
                            {"page", found->page}};
-  return Described{json_document(about) + "\n", print_concept};
+  return Described{about, print_concept};
 }
 
 std::optional<Described> answer_to_words_of_properties(const std::string& words) {
   const auto fold = [](unsigned char c) { return std::isalnum(c) ? std::tolower(c) : ' '; };
   ordered_json about{{"kind", "properties"}, {"name", words}};
   for (const std::string& name : property_names())
-    for (ordered_json port : ordered_json(ordered_json::parse(describe_property(name).value_or("{}"))["ports"])) {
+    for (ordered_json port : describe_property(name).value().at("ports")) {
       const std::string text = " " + word(port, "text") + " ";
       port["check"] = name;
       if (std::ranges::search(text, " " + words + " ", {}, fold, fold)) about["properties"].push_back(port);
@@ -118,7 +118,7 @@ std::optional<Described> answer_to_words_of_properties(const std::string& words)
   const auto print = [](const ordered_json& all, const Console& to) {
     print_guarantees("Properties with these words", all["properties"], to);
   };
-  return Described{json_document(about) + "\n", print};
+  return Described{about, print};
 }
 
 /// "; did you mean X?", where X is a name with few different letters, or else a name that contains `name`.
@@ -196,7 +196,7 @@ class Describe final : public Command {
       return bad_input;
     }
     ordered_json about{{"version", json_output_version}};
-    about.update(ordered_json::parse(found->about));
+    about.update(found->about);
     if (json_) console.out << json_document(about) << '\n';
     else found->print(about, console);
     return as_expected;

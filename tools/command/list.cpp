@@ -48,7 +48,7 @@ std::vector<Entry> ports() {
 std::vector<Entry> properties() {
   std::vector<Entry> all;
   for (const std::string& name : property_names()) {
-    const auto about = ordered_json::parse(*describe_property(name));
+    const ordered_json about = *describe_property(name);
     std::set<std::string> texts, labels;
     for (const auto& port : about["ports"])
       texts.insert(port["text"].get<std::string>()), labels.insert(port["label"].get<std::string>());
@@ -63,7 +63,7 @@ std::vector<Entry> properties() {
 std::vector<Entry> faults() {
   std::vector<Entry> all;
   for (const std::string& kind : fault_kinds()) {
-    const auto about = ordered_json::parse(*describe_fault(kind));
+    const ordered_json about = *describe_fault(kind);
     all.push_back({kind, {about["summary"].get<std::string>()}});
   }
   return all;

@@ -8,6 +8,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/load/save_scenario.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/load_recordings.hpp"
@@ -55,7 +56,7 @@ int report(const ReplayArguments& arguments, const Loaded& loaded, const Replaye
       return bad_input;
     }
   const bool text = !arguments.json && !arguments.quiet;
-  if (arguments.json) console.out << report_json(loaded, replayed.result);
+  if (arguments.json) console.out << json_document(report_json(loaded, replayed.result)) << '\n';
   if (text) print_details(loaded, replayed.result, console);
   if (text) console.out << "replayed exactly: every rank reproduced its recording\n";
   if (!arguments.json) print_verdict(loaded, replayed.result, console);

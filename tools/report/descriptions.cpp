@@ -9,7 +9,6 @@
 #include "sim/fault/kill.hpp"
 #include "sim/process/default_algorithm.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/report/json_document.hpp"
 #include "tools/report/name_search.hpp"
 #include "tools/report/run_properties.hpp"
 #include "tools/report/scenario_schema.hpp"
@@ -23,7 +22,6 @@ using nlohmann::ordered_json;
 
 namespace {
 
-std::string dumped(const ordered_json& object) { return json_document(object) + "\n"; }
 std::string text(std::string_view view) { return std::string(view); }
 
 ordered_json properties_of(std::span<const Property> properties) {
@@ -116,7 +114,7 @@ static ordered_json parameter_of(const Algorithm& a, const ParameterInfo& p) {
           {"allowed", allowed}};
 }
 
-std::string describe_algorithm(const Algorithm& a) {
+ordered_json describe_algorithm(const Algorithm& a) {
   ordered_json uses = ordered_json::array(), parameters = ordered_json::array(), scenarios = ordered_json::array();
   for (const PartInfo& part : a.parts) {
     const char* how = part.kind == PartKind::Use ? "one" : part.kind == PartKind::Instances ? "many" : "shared";
@@ -130,51 +128,51 @@ std::string describe_algorithm(const Algorithm& a) {
   const Algorithm* const client = catalog().client_of(a);
   for (const KnownScenario& s : known_scenarios())
     if (std::find(s.algorithms.begin(), s.algorithms.end(), a.name) != s.algorithms.end()) scenarios.push_back(s.file);
-  return dumped({{"kind", "algorithm"},
-                 {"name", a.name},
-                 {"title", a.about.title},
-                 {"source", a.about.source},
-                 {"summary", a.about.summary},
-                 {"port", a.port->name},
-                 {"model", faultline::name_of(a.about.model)},
-                 {"tolerates", a.about.tolerates.text()},
-                 {"down_at_once", a.about.down_at_once.text()},
-                 {"messages", a.about.messages.text()},
-                 {"steps", a.about.steps.text()},
-                 {"remote_client", client ? client->name : ""},
-                 {"needs", in_words(a.about.needs)},
-                 {"properties", properties_of(a.port->properties)},
-                 {"own_properties", properties_of(source_of_properties(a).properties)},
-                 {"uses", uses},
-                 {"parameters", parameters},
-                 {"messages_sent", names_of(a.messages)},
-                 {"timers", names_of(a.timers)},
-                 {"scenarios", scenarios},
-                 {"known_as", other_names_of(a)}});
+  return ordered_json{{"kind", "algorithm"},
+                      {"name", a.name},
+                      {"title", a.about.title},
+                      {"source", a.about.source},
+                      {"summary", a.about.summary},
+                      {"port", a.port->name},
+                      {"model", faultline::name_of(a.about.model)},
+                      {"tolerates", a.about.tolerates.text()},
+                      {"down_at_once", a.about.down_at_once.text()},
+                      {"messages", a.about.messages.text()},
+                      {"steps", a.about.steps.text()},
+                      {"remote_client", client ? client->name : ""},
+                      {"needs", in_words(a.about.needs)},
+                      {"properties", properties_of(a.port->properties)},
+                      {"own_properties", properties_of(source_of_properties(a).properties)},
+                      {"uses", uses},
+                      {"parameters", parameters},
+                      {"messages_sent", names_of(a.messages)},
+                      {"timers", names_of(a.timers)},
+                      {"scenarios", scenarios},
+                      {"known_as", other_names_of(a)}};
 }
 
-std::optional<std::string> describe_parameter(const std::string& name) {
+std::optional<ordered_json> describe_parameter(const std::string& name) {
   const Algorithm* a = catalog().algorithm(name.substr(0, name.find('.')));
   if (!a) return std::nullopt;
   for (const ParameterInfo& p : a->parameters) {
     ordered_json about{{"kind", "parameter"}};
     about.update(parameter_of(*a, p));
-    if (about["name"] == name) return dumped(about);
+    if (about["name"] == name) return about;
   }
   return std::nullopt;
 }
 
-std::string describe_port(const PortInfo& port) {
-  return dumped({{"kind", "port"},
-                 {"name", port.name},
-                 {"source", port.source},
-                 {"summary", port.summary},
-                 {"requests", names_of(port.requests)},
-                 {"indications", names_of(port.indications)},
-                 {"properties", properties_of(port.properties)},
-                 {"default", default_algorithm(port)},
-                 {"algorithms", providers_of(port)},
-                 {"fields", fields_of_events(port)}});
+ordered_json describe_port(const PortInfo& port) {
+  return ordered_json{{"kind", "port"},
+                      {"name", port.name},
+                      {"source", port.source},
+                      {"summary", port.summary},
+                      {"requests", names_of(port.requests)},
+                      {"indications", names_of(port.indications)},
+                      {"properties", properties_of(port.properties)},
+                      {"default", default_algorithm(port)},
+                      {"algorithms", providers_of(port)},
+                      {"fields", fields_of_events(port)}};
 }
 
 std::vector<std::string> algorithm_names() {
@@ -219,7 +217,7 @@ std::vector<std::string> property_names() {
   return {names.begin(), names.end()};
 }
 
-std::optional<std::string> describe_property(const std::string& name) {
+std::optional<ordered_json> describe_property(const std::string& name) {
   constexpr std::pair<const char*, const char*> known_as[] = {{"linearizability", "LIN"},
                                                               {"linearizable", "LIN"},
                                                               {"convergence", "CONVERGE"},
@@ -245,7 +243,7 @@ std::optional<std::string> describe_property(const std::string& name) {
   add("every port", "docs/reference/verdicts.md", {&progress_property, 1});
   add("every run", "docs/reference/verdicts.md", properties_of_any_run);
   if (ports.empty()) return std::nullopt;
-  return dumped({{"kind", "property"}, {"name", check}, {"ports", ports}});
+  return ordered_json{{"kind", "property"}, {"name", check}, {"ports", ports}};
 }
 
 std::vector<std::string> fault_kinds() {
@@ -256,7 +254,7 @@ std::vector<std::string> fault_kinds() {
   return kinds;
 }
 
-std::optional<std::string> describe_fault(const std::string& kind) {
+std::optional<ordered_json> describe_fault(const std::string& kind) {
   for (const auto& schema : ordered_json::parse(fault_schemas())) {
     if (schema["properties"]["fault"]["const"] != kind) continue;
     ordered_json members = ordered_json::array();
@@ -272,7 +270,7 @@ std::optional<std::string> describe_fault(const std::string& kind) {
     ordered_json fault{
         {"kind", "fault"}, {"name", kind}, {"summary", schema.value("description", "")}, {"members", members}};
     if (schema.contains("examples")) fault["examples"] = schema["examples"];
-    return dumped(fault);
+    return fault;
   }
   return std::nullopt;
 }
@@ -348,7 +346,7 @@ std::vector<std::string> key_names() {
   return {names.begin(), names.end()};
 }
 
-std::optional<std::string> describe_key(const std::string& name) {
+std::optional<ordered_json> describe_key(const std::string& name) {
   const KeyFinder finder;
   ordered_json places = ordered_json::array();
   const auto add = [&](const std::string& place, const ordered_json& schema) {
@@ -368,7 +366,7 @@ std::optional<std::string> describe_key(const std::string& name) {
   for (const auto& key : finder.keys())
     if (is_called(key, name)) add(key.place, *key.schema);
   if (places.empty()) return std::nullopt;
-  return dumped({{"kind", "key"}, {"name", name}, {"places", places}});
+  return ordered_json{{"kind", "key"}, {"name", name}, {"places", places}};
 }
 
 // ---- scenarios ----------------------------------------------------------------------------------

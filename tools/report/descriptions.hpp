@@ -1,5 +1,6 @@
 // descriptions.hpp: describes the algorithms, ports, properties, faults and scenarios that this binary knows.
 #pragma once
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,19 +10,19 @@
 
 namespace faultline::tools {
 
-// Each function returns a JSON object as text. `describe --json` prints it, and `describe` makes a page of it.
+// Each function returns a JSON object. `describe --json` prints it, and `describe` makes a page of it.
 
-std::string describe_algorithm(const Algorithm&);
+nlohmann::ordered_json describe_algorithm(const Algorithm&);
 /// `name` has the form "Raft.heartbeat". Returns nothing if there is no such parameter.
-std::optional<std::string> describe_parameter(const std::string& name);
-std::string describe_port(const PortInfo&);
+std::optional<nlohmann::ordered_json> describe_parameter(const std::string& name);
+nlohmann::ordered_json describe_port(const PortInfo&);
 /// `name` is the name of a property ("AGREE") or its label ("RB4"). Returns nothing if no port has it.
-std::optional<std::string> describe_property(const std::string& name);
-/// Returns nothing if the scenario schema has no such kind of fault.
+std::optional<nlohmann::ordered_json> describe_property(const std::string& name);
 /// Explains a key of scenario files, at each place where it may be. "scenario" means the whole file.
-std::optional<std::string> describe_key(const std::string& key);
+std::optional<nlohmann::ordered_json> describe_key(const std::string& key);
 std::vector<std::string> key_names();  ///< of scenario files
-std::optional<std::string> describe_fault(const std::string& kind);
+/// Returns nothing if the scenario schema has no such kind of fault.
+std::optional<nlohmann::ordered_json> describe_fault(const std::string& kind);
 
 std::vector<std::string> algorithm_names();
 std::vector<std::string> parameter_names();

@@ -15,7 +15,6 @@
 #include "tools/report/clients_report.hpp"
 #include "tools/report/detection_report.hpp"
 #include "tools/report/event_words.hpp"
-#include "tools/report/json_document.hpp"
 #include "tools/report/report.hpp"
 #include "tools/system/system_under_test.hpp"
 #include "tools/trace/machine_vocabulary.hpp"
@@ -203,8 +202,8 @@ void print_measurements(const RunResult& result, const Console& console) {
   print_protocol_metrics(m, console);
 }
 
-std::string measurements_json(const RunResult& result) {
-  if (!result.measured) return "{}";
+ordered_json measurements_json(const RunResult& result) {
+  if (!result.measured) return ordered_json::object();
   ordered_json report;
   const Measurements& m = *result.measured;
   add_clients_json(m, report);
@@ -236,7 +235,7 @@ std::string measurements_json(const RunResult& result) {
     for (const std::string_view quantile : Limits::quantiles)
       metric[std::string(quantile)] = metric_statistic(samples, quantile);
   }
-  return json_document(report, -1);
+  return report;
 }
 
 /// Says why no client was answered, if the reason is an election time-out that is too short for the network. It is not

@@ -1,5 +1,7 @@
 // measurements.hpp: what reports say of the measurements of a run.
 #pragma once
+#include <nlohmann/json_fwd.hpp>
+
 #include "tools/command_line/console.hpp"
 #include "tools/run/run_scenario.hpp"
 
@@ -8,7 +10,7 @@ namespace faultline::tools {
 /// Prints operations with their latencies, outages and leaders. Prints nothing if there were none.
 void print_measurements(const RunResult&, const Console&);
 /// The same as a JSON object, with all values. The object is empty if the run was not measured.
-std::string measurements_json(const RunResult&);
+nlohmann::ordered_json measurements_json(const RunResult&);
 
 /// Sentences that say why clients were not answered. Examples: "blocked: 4 participants wait for process 0 since 1.2s",
 /// "no leader lasted longer than 80ms: ...".

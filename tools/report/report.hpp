@@ -1,5 +1,7 @@
 // report.hpp: a run as a person wants to read it, and as a program does.
 #pragma once
+#include <nlohmann/json_fwd.hpp>
+
 #include "tools/command_line/console.hpp"
 #include "tools/command_line/measured_text.hpp"
 #include "tools/run/run_scenario.hpp"
@@ -26,8 +28,8 @@ void print_verdict(const Loaded&, const RunResult&, const Console&);
 /// Prints what each fault did, with a warning if it did nothing.
 void print_faults(const RunResult&, const Console&);
 
-/// All of that as one JSON document, ending in a line break.
-std::string report_json(const Loaded&, const RunResult&);
+/// All of that as one JSON object.
+nlohmann::ordered_json report_json(const Loaded&, const RunResult&);
 
 std::string divergence_json(const Loaded&, std::uint64_t seed, const Divergence&);
 

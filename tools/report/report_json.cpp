@@ -3,6 +3,7 @@
 #include "check/assumptions.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/scenario/write.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/report/json_version.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/report/report.hpp"
@@ -13,7 +14,7 @@ namespace faultline::tools {
 
 using nlohmann::ordered_json;
 
-std::string report_json(const Loaded& loaded, const RunResult& result) {
+ordered_json report_json(const Loaded& loaded, const RunResult& result) {
   const RunCounts& c = result.counts;
   ordered_json report;
   report["version"] = json_output_version;
@@ -90,7 +91,7 @@ std::string report_json(const Loaded& loaded, const RunResult& result) {
   for (const Traffic& t : result.traffic)
     report["traffic"].push_back(
         {{"type", t.type}, {"module", t.module}, {"message", t.message}, {"sent", t.sent}, {"bytes", t.bytes}});
-  report.update(ordered_json::parse(measurements_json(result)));
+  report.update(measurements_json(result));
   const SystemUnderTest& system = system_of(loaded.scenario);
   system.add_state_json(result, report);
   if (!result.history_explanation.empty()) report["history_explanation"] = result.history_explanation;
@@ -105,7 +106,7 @@ std::string report_json(const Loaded& loaded, const RunResult& result) {
   if (result.went_on_until) report["went_on_until_ns"] = result.went_on_until->time_since_epoch().count();
   report["virtual_ns"] = result.facts.end.time_since_epoch().count();
   report["real_seconds"] = result.real_seconds;
-  return report.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
+  return report;
 }
 
 std::string divergence_json(const Loaded& loaded, std::uint64_t seed, const Divergence& d) {
@@ -126,7 +127,7 @@ std::string divergence_json(const Loaded& loaded, std::uint64_t seed, const Dive
                        {"path", d.path},
                        {"one", ordered_json::parse(d.state_a)},
                        {"other", ordered_json::parse(d.state_b)}};
-  return report.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
+  return json_document(report) + "\n";
 }
 
 }  // namespace faultline::tools

@@ -23,6 +23,7 @@
 #include "tools/load/write_or_complain.hpp"
 #include "tools/report/divergence_report.hpp"
 #include "tools/report/gaps.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/report/junit.hpp"
 #include "tools/report/no_verdict.hpp"
 #include "tools/report/report.hpp"
@@ -52,20 +53,6 @@ std::string command_with_seed(const RunArguments& arguments, std::uint64_t seed,
   text.insert(0, console.command_for(arguments.file));
   if (arguments.nearby) text += " --nearby " + std::to_string(*arguments.nearby);
   return arguments.regression ? text + " --regression" : text;
-}
-
-std::string with_regression_json(const std::string& report, const RegressionReport& regression) {
-  if (regression.json.empty()) return report;
-  auto all = nlohmann::ordered_json::parse(report);
-  all["regression"] = nlohmann::ordered_json::parse(regression.json);
-  return all.dump(2) + "\n";
-}
-
-std::string with_timeline_json(const std::string& report, const std::vector<std::string>& timeline) {
-  if (timeline.empty()) return report;
-  auto all = nlohmann::ordered_json::parse(report);
-  all["timeline"] = timeline;
-  return all.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
 }
 
 // Each function that runs something fills in its test for --junit, apart from the exit code, which it returns. With
@@ -139,8 +126,10 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (recorded) timeline = recorded->explain(result, prints_timeline ? &console : nullptr);
   for (const std::string& line : timeline) test.timeline += line + '\n';
   if (arguments.json) {
-    const std::string report = with_regression_json(report_json(loaded, result), regression);
-    console.out << (needs_timeline ? with_timeline_json(report, timeline) : report);
+    nlohmann::ordered_json report = report_json(loaded, result);
+    if (!regression.json.empty()) report["regression"] = nlohmann::ordered_json::parse(regression.json);
+    if (needs_timeline && !timeline.empty()) report["timeline"] = timeline;
+    console.out << json_document(report) << '\n';
   }
   if (text && arguments.brief) {
     print_summary(result, console);
