@@ -51,27 +51,28 @@ bool is_mark_line(std::string_view line) { return line.contains(mark_keyword); }
 
 bool has_several_marks(std::string_view line) { return line.find(mark_keyword) != line.rfind(mark_keyword); }
 
-std::variant<MarkLine, std::string> read_mark_line(std::string_view line) {
+std::expected<MarkLine, std::string> read_mark_line(std::string_view line) {
   const std::size_t begin = line.find(mark_keyword);
   std::string_view rest = line.substr(begin + mark_keyword.size());
-  if (!take_mark_word(rest, " ")) return "has no blank after its first word";
+  if (!take_mark_word(rest, " ")) return std::unexpected("has no blank after its first word");
   const bool is_declaration = take_mark_word(rest, "declare ");
   const auto kind = take_mark_kind(rest);
-  if (!kind) return "is none of always, sometimes and unreachable";
+  if (!kind) return std::unexpected("is none of always, sometimes and unreachable");
   const MarkSite site{*kind, take_mark_name(rest)};
-  if (site.name.empty()) return "has no name of 1 to " + std::to_string(longest_mark_name) + " bytes between [ and ]";
+  if (site.name.empty())
+    return std::unexpected("has no name of 1 to " + std::to_string(longest_mark_name) + " bytes between [ and ]");
   const bool is_quoted = begin > 0 && line[begin - 1] == '"';  // by a logger, which may also write "\n" and more fields
   if (is_quoted) rest = rest.substr(0, rest.find_first_of("\"\\"));
   const std::string_view value = without_blanks_around(rest);
-  if (is_mark_line(value)) return "has no line break before the next one";
+  if (is_mark_line(value)) return std::unexpected("has no line break before the next one");
   if (is_declaration || kind == MarkKind::Unreachable) {
-    if (!value.empty()) return "has text after its name";
+    if (!value.empty()) return std::unexpected("has text after its name");
     return MarkLine{site, is_declaration ? MarkOutcome::Declared : MarkOutcome::False};
   }
   if (value == "true" || value == "True" || value == "1") return MarkLine{site, MarkOutcome::True};
   if (value == "false" || value == "False" || value == "0") return MarkLine{site, MarkOutcome::False};
   if (value.empty() && kind == MarkKind::Sometimes) return MarkLine{site, MarkOutcome::True};
-  return "has neither true nor false after its name";
+  return std::unexpected("has neither true nor false after its name");
 }
 
 std::vector<MarkSite> find_marks_in_program(std::string_view bytes) {

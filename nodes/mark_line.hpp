@@ -7,9 +7,9 @@
 //
 // Other text may come before "faultline-mark", such as the time that a logger adds.
 #pragma once
+#include <expected>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "sim/process/mark.hpp"
@@ -25,7 +25,7 @@ bool is_mark_line(std::string_view line);
 /// Does a second mark begin in the line? A program that forgets its line breaks writes such lines.
 bool has_several_marks(std::string_view line);
 /// Returns the mark, or what is wrong with the line. is_mark_line() must hold for it.
-std::variant<MarkLine, std::string> read_mark_line(std::string_view line);
+std::expected<MarkLine, std::string> read_mark_line(std::string_view line);
 
 /// The marks whose lines stand as text in the file of a program, at least up to the end of their names. The names point
 /// into `bytes`. A name with a placeholder, such as "%s" or "{}", is left out.

@@ -125,10 +125,9 @@ NodeProgram::Answers NodeProgram::hear_remote_request(Context& ctx, const std::s
 std::string NodeProgram::react(Context& ctx, const nodes::Reaction& reaction) {
   const auto see = [&](std::string_view line) {
     if (!nodes::is_mark_line(line)) return ctx.note(line);
-    const auto read = nodes::read_mark_line(line);
-    if (const auto* mark = std::get_if<nodes::MarkLine>(&read))
-      ctx.step().mark(ctx.module(), mark->site, mark->outcome);
-    else if (!has_ended) end(ctx, "it wrote a mark that " + std::get<std::string>(read) + ": " + shortened(line), true);
+    const auto mark = nodes::read_mark_line(line);
+    if (mark) ctx.step().mark(ctx.module(), mark->site, mark->outcome);
+    else if (!has_ended) end(ctx, "it wrote a mark that " + mark.error() + ": " + shortened(line), true);
   };
   const std::string rest = each_line(reaction.log, see);
   if (!rest.empty()) see(rest);

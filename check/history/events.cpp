@@ -26,8 +26,8 @@ std::optional<Value> value_from(std::string_view text) {
   // A bare word is more likely a text whose quotes the shell has taken than a symbol.
   if (form->kind == edn::Kind::Other && !number_value(form->text)) return std::nullopt;
   auto value = FormValues().value_of(*form);
-  if (value.index() != 0) return std::nullopt;
-  return std::get<Value>(std::move(value));
+  if (!value) return std::nullopt;
+  return *std::move(value);
 }
 
 }  // namespace faultline::history

@@ -300,14 +300,14 @@ void obtain_service_image(Service& service, const Project& project) {
   std::string path;
   if (source) path = std::filesystem::absolute(project.path_of(text_of(*source))).lexically_normal().string();
   auto image = obtain_image(name, path, build || (policy && text_of(*policy) == "always"), reference != nullptr);
-  if (const auto* why = std::get_if<std::string>(&image)) {
-    if (source || reference) throw Error{(source ? source : reference)->place, *why};
+  if (!image) {
+    if (source || reference) throw Error{(source ? source : reference)->place, image.error()};
     throw Error{build->place,
                 "Faultline does not build images, and Docker has no image " + name +
                     "; run `docker compose build`, name an archive with `x-faultline: {image: ./app.tar}`, or " +
                     local};
   }
-  service.image = std::get<Image>(std::move(image));
+  service.image = *std::move(image);
 }
 
 Tree group_of_service(const Service& service, Project& project) {

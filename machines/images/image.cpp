@@ -147,8 +147,8 @@ bool is_image_reference(const std::string& text) {
          std::ranges::all_of(text, is_allowed);
 }
 
-std::variant<Image, std::string> fetch_image(const ImagePath& cache, const std::string& reference, bool is_built,
-                                             bool may_download) {
+std::expected<Image, std::string> fetch_image(const ImagePath& cache, const std::string& reference, bool is_built,
+                                              bool may_download) {
   std::string name = reference;
   std::ranges::replace(name, '/', '+');
   const ImagePath record = cache / "references" / name;
@@ -180,10 +180,11 @@ std::variant<Image, std::string> fetch_image(const ImagePath& cache, const std::
     }
   }
   const auto commands = commands_to_fetch_image(reference, "image.tar");
-  return "cannot obtain the image " + reference + " (" + failures + "); run `docker pull --platform linux/amd64 " +
-         reference + "` and " + image_command_text(commands[0]) + ", or " + image_command_text(commands[1]) +
-         ", and add `x-faultline: {image: ./image.tar}` to the service; or run a program of this host instead, with "
-         "`x-faultline: {command: ...}`";
+  return std::unexpected(
+      "cannot obtain the image " + reference + " (" + failures + "); run `docker pull --platform linux/amd64 " +
+      reference + "` and " + image_command_text(commands[0]) + ", or " + image_command_text(commands[1]) +
+      ", and add `x-faultline: {image: ./image.tar}` to the service; or run a program of this host instead, with "
+      "`x-faultline: {command: ...}`");
 }
 
 std::string blame_image_cache(const std::exception& error) {
@@ -192,24 +193,24 @@ std::string blame_image_cache(const std::exception& error) {
 
 }  // namespace
 
-std::variant<Image, std::string> obtain_image(const std::string& reference, const std::string& source, bool is_built,
-                                              bool may_download) {
+std::expected<Image, std::string> obtain_image(const std::string& reference, const std::string& source, bool is_built,
+                                               bool may_download) {
   if (source.empty() && !is_image_reference(with_default_tag(reference)))
-    return "\"" + reference + R"(" is not an image name; expected one such as "redis:7")";
+    return std::unexpected("\"" + reference + R"(" is not an image name; expected one such as "redis:7")");
   ImagePath cache;
   try {
     cache = image_cache();
     if (source.empty()) return fetch_image(cache, with_default_tag(reference), is_built, may_download);
   } catch (const std::exception& error) {
-    return blame_image_cache(error);
+    return std::unexpected(blame_image_cache(error));
   }
   try {
     return cached_image(unpack_image(cache, reference, source));
   } catch (const ImageWriteError& error) {
-    return blame_image_cache(error);
+    return std::unexpected(blame_image_cache(error));
   } catch (const std::exception& error) {
-    return "cannot read the image " + (reference.empty() ? "" : reference + " ") + "from " + source + ": " +
-           error.what() + "; write it with `docker save` or `skopeo copy`, for linux/amd64";
+    return std::unexpected("cannot read the image " + (reference.empty() ? "" : reference + " ") + "from " + source +
+                           ": " + error.what() + "; write it with `docker save` or `skopeo copy`, for linux/amd64");
   }
 }
 

@@ -3,9 +3,9 @@
 // image.cpp finds or fetches an archive, image_layout.cpp selects the manifest in it, and image_layers.cpp applies the
 // layers. The result is renamed into a cache directory that is named after the digest of the image's configuration.
 #pragma once
+#include <expected>
 #include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "sim/core/types.hpp"
@@ -26,8 +26,8 @@ struct Image {
 /// `reference` is as in Compose, such as "redis:7". `source` is empty, or the absolute path of an OCI layout or a
 /// `docker save` archive. Returns the image, unpacked in the cache, or a sentence with the cause and remedy.
 /// If the user builds or always pulls the image, the cache does not resolve `reference`.
-std::variant<Image, std::string> obtain_image(const std::string& reference, const std::string& source,
-                                              bool is_built = false, bool may_download = true);
+std::expected<Image, std::string> obtain_image(const std::string& reference, const std::string& source,
+                                               bool is_built = false, bool may_download = true);
 
 /// Translates "postgres", "999" or "app:staff" to "UID:GID" by the image's /etc/passwd and /etc/group. An empty `user`
 /// means root. Returns nothing if a name is unknown.

@@ -95,15 +95,15 @@ nodes::Machine& Computer::at(const Context& ctx) {
   return machine_;
 }
 
-std::variant<int, std::string> Computer::start(const Context& ctx, std::uint32_t number,
-                                               const nodes::Command& command) {
+std::expected<int, std::string> Computer::start(const Context& ctx, std::uint32_t number,
+                                                const nodes::Command& command) {
   const bool is_first = started_.insert(number).second;
   try {
     return at(ctx).start(command);
   } catch (const nodes::CannotStart& error) {
     std::string why = run_.secrets().masked(error.what());
     if (is_first) throw MachineCannotStart(why);
-    return why;
+    return std::unexpected(std::move(why));
   } catch (const std::runtime_error& error) {  // the host is the cause
     throw MachineCannotStart(error.what());
   }

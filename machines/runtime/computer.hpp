@@ -1,8 +1,8 @@
 // computer.hpp: a machine of kernel/ as the equipment of a process. The engine gives it time and faults.
 #pragma once
+#include <expected>
 #include <functional>
 #include <set>
-#include <variant>
 
 #include "kernel/machine.hpp"
 #include "machines/runtime/cannot_start.hpp"
@@ -40,7 +40,7 @@ class Computer : public Equipment {
   nodes::MachineOutput go_on_alone(Time monotonic);
   /// Starts the command with this number in its group, and returns the number of Machine::start(). If it cannot start
   /// the first time, that is bad input, and this throws MachineCannotStart. Later it returns why it cannot.
-  std::variant<int, std::string> start(const Context&, std::uint32_t number, const nodes::Command&);
+  std::expected<int, std::string> start(const Context&, std::uint32_t number, const nodes::Command&);
   /// Must be called when the process starts or restarts, because its earlier timers never fire.
   void forget_timers() { timers_.clear(); }
 

@@ -55,8 +55,8 @@ void MachineStep::check_health(const MachineTimer::Health& timer) {
   const auto command =
       starting_machine([&] { return command_of_machine(scenario(), ctx_.self(), group_.health->command); });
   const auto started = computer_.start(ctx_, numbers_of_final_commands(group_).end, command);
-  if (const auto* why = std::get_if<std::string>(&started)) return fail_health_check("failed: " + *why);
-  health.attempt = std::get<int>(started);
+  if (!started) return fail_health_check("failed: " + started.error());
+  health.attempt = *started;
   health.is_running = true;
   set_health_timer(group_.health->timeout);
 }

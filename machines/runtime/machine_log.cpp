@@ -24,16 +24,15 @@ const SecretFilter& secrets_of_run(const Context& ctx) { return ctx.step().equip
 
 void judge_mark_of_machine(Context& ctx, const std::string& line) {
   note_witness(ctx);
-  const auto read = nodes::read_mark_line(line);
-  if (const auto* mark = std::get_if<nodes::MarkLine>(&read)) ctx.step().mark(ctx.module(), mark->site, mark->outcome);
-  else ctx.report(MachineReport::WroteWrongMark{std::get<std::string>(read) + ": " + nodes::shortened(line)});
+  const auto mark = nodes::read_mark_line(line);
+  if (mark) ctx.step().mark(ctx.module(), mark->site, mark->outcome);
+  else ctx.report(MachineReport::WroteWrongMark{mark.error() + ": " + nodes::shortened(line)});
 }
 
 /// Is it a failure, however the line goes on?
 bool is_line_of_broken_mark(std::string_view line) {
   if (!nodes::is_mark_line(line)) return false;
-  const auto read = nodes::read_mark_line(line);
-  const auto* mark = std::get_if<nodes::MarkLine>(&read);
+  const auto mark = nodes::read_mark_line(line);
   return mark ? is_violation(mark->site.kind, mark->outcome) : nodes::has_several_marks(line);
 }
 

@@ -142,18 +142,18 @@ void MachineStep::start(std::uint32_t command) {
   const auto started = computer_.start(ctx_, command, program);
   ctx_.report(MachineReport::Started{command, role == CommandRole::Setup, role == CommandRole::Final});
   const MachinePrograms::Running running{command, {}};
-  if (const auto* why = std::get_if<std::string>(&started)) {
+  if (!started) {
     constexpr int as_in_a_shell = 127 << 8;
-    ctx_.note("[" + *why + "]");
-    return report_end(running, as_in_a_shell, ", because the machine " + *why, false);
+    ctx_.note("[" + started.error() + "]");
+    return report_end(running, as_in_a_shell, ", because the machine " + started.error(), false);
   }
   has_new_input_ = true;
-  state_.running[std::get<int>(started)] = running;
-  if (program.has_input) state_.adapter.command = std::get<int>(started);
+  state_.running[*started] = running;
+  if (program.has_input) state_.adapter.command = *started;
   if (role != CommandRole::Final) state_.startup = {};
   if (role != CommandRole::Main) return;
   if (state_.living.empty()) begin_recovery();
-  state_.living.insert(std::get<int>(started));
+  state_.living.insert(*started);
   computer_.finish.enter(FinishProgress::Stage::Starting, time_of_run());
   if (!group_.is_client) computer_.note_serving();
 }

@@ -84,12 +84,12 @@ Reaction start_node(Context& ctx, const std::string& file, std::vector<std::stri
   const Command command{
       .arguments = std::move(arguments), .environment = default_environment_of_machine(name, host), .has_input = true};
   const auto started = computer.start(ctx, 0, command);
-  if (const auto* why = std::get_if<std::string>(&started)) {
+  if (!started) {
     Reaction reaction;
-    reaction.ended = "its machine " + *why;
+    reaction.ended = "its machine " + started.error();
     return reaction;
   }
-  computer.command = std::get<int>(started);
+  computer.command = *started;
   computer.last = {};
   computer.long_lines = {};
   return reaction_of_node(computer, computer.go_on(ctx));

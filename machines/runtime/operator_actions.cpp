@@ -17,9 +17,9 @@ void MachineStep::start_due_actions() {
         starting_machine([&] { return command_of_machine(scenario(), ctx_.self(), action->second.command); });
     // The health check has the number after the final commands.
     const auto started = computer_.start(ctx_, numbers_of_final_commands(group_).end + 1 + position, command);
-    if (const auto* why = std::get_if<std::string>(&started)) ctx_.note("[" + *why + "]");
-    else state_.actions[std::get<int>(started)] = {name};
-    if (std::holds_alternative<int>(started)) computer_.running_actions.insert(name);
+    if (!started) ctx_.note("[" + started.error() + "]");
+    else state_.actions[*started] = {name};
+    if (started) computer_.running_actions.insert(name);
     has_new_input_ = true;
   }
 }

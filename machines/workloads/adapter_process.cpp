@@ -20,12 +20,8 @@ void AdapterProcess::start(Context& ctx, Computer& computer, const WorkloadPlan&
   });
   program.has_input = true;
   const auto started = computer.start(ctx, 0, program);
-  if (const auto* why = std::get_if<std::string>(&started))
-    fail(ctx, plan, "cannot restart, because its machine " + *why);
-  *this = {.stage = Stage::Starting,
-           .command = std::get<int>(started),
-           .started_at = ctx.step().equipment->now(),
-           .routes = routes};
+  if (!started) fail(ctx, plan, "cannot restart, because its machine " + started.error());
+  *this = {.stage = Stage::Starting, .command = *started, .started_at = ctx.step().equipment->now(), .routes = routes};
 }
 
 void AdapterProcess::send(nodes::Machine& machine, const WireOperation& operation, const WorkloadServer& server,

@@ -84,8 +84,7 @@ Meaning read_mark(std::string_view line) {
   for (const MarkSite& site : nodes::find_marks_in_program(line))
     expect(line.find('[' + std::string(site.name) + ']') != std::string_view::npos, "a mark is not in the program");
   if (!nodes::is_mark_line(line)) return {};
-  const auto read = nodes::read_mark_line(line);
-  const auto* mark = std::get_if<nodes::MarkLine>(&read);
+  const auto mark = nodes::read_mark_line(line);
   if (!mark) return {};
   expect(!mark->site.name.empty(), "a mark has no name");
   return std::string(name_of(mark->site.kind)) + std::string(mark->site.name) +

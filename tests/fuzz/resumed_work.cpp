@@ -139,14 +139,14 @@ Meaning read_sweep(std::string_view bytes) {
   const auto read = tools::read_sweep_file(sweep, stream, [&](const tools::SweepRow& row) {
     if (seen.insert(sweep.number_of(row.combination, row.seed))) rows += meaning_of_row(row);
   });
-  if (const auto* why = std::get_if<std::string>(&read)) {
+  if (!read) {
+    const std::string& why = read.error();
     const bool is_of_header =
-        why->starts_with("it ") || why->starts_with("its columns ") || why->starts_with("a spreadsheet ");
-    expect(is_of_header || why->starts_with("line "), "a problem does not name its line: " + *why);
+        why.starts_with("it ") || why.starts_with("its columns ") || why.starts_with("a spreadsheet ");
+    expect(is_of_header || why.starts_with("line "), "a problem does not name its line: " + why);
     return {};
   }
-  const auto& file = std::get<tools::SweepFile>(read);
-  expect(file.whole_bytes <= bytes.size(), "the whole lines end after the file");
+  expect(read->whole_bytes <= bytes.size(), "the whole lines end after the file");
   return rows;
 }
 

@@ -17,7 +17,7 @@ TEST_CASE("a line of a log is a mark with a kind, a name and an outcome") {
        {"faultline-mark unreachable [a b]", MarkKind::Unreachable, MarkOutcome::False},
        {"faultline-mark declare unreachable [a b]", MarkKind::Unreachable, MarkOutcome::Declared}}));
   REQUIRE(is_mark_line(line));
-  const auto mark = std::get<MarkLine>(read_mark_line(line));
+  const auto mark = read_mark_line(line).value();
   CHECK(mark.site.name == "a b");
   CHECK(mark.site.kind == kind);
   CHECK(mark.outcome == outcome);
@@ -36,12 +36,14 @@ TEST_CASE("a mark that is written wrongly is not taken for one that holds") {
        {"faultline-mark sometimes [a] no", "neither true nor false"},
        {"faultline-mark unreachable [a] true", "text after its name"}}));
   REQUIRE(is_mark_line(line));
-  CHECK_THAT(std::get<std::string>(read_mark_line(line)), Catch::Contains(why));
+  const auto mark = read_mark_line(line);
+  REQUIRE_FALSE(mark.has_value());
+  CHECK_THAT(mark.error(), Catch::Contains(why));
 }
 
 TEST_CASE("the name of a mark may have pairs of brackets") {
   const std::string_view line = "faultline-mark always [log[i] is set] true";
-  CHECK(std::get<MarkLine>(read_mark_line(line)).site.name == "log[i] is set");
+  CHECK(read_mark_line(line).value().site.name == "log[i] is set");
   CHECK(find_marks_in_program(line).at(0).name == "log[i] is set");
 }
 

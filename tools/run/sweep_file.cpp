@@ -208,11 +208,11 @@ std::vector<std::string> csv_cells(std::string_view line) {
   return cells;
 }
 
-std::variant<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::istream& bytes,
-                                                     const std::function<void(SweepRow)>& take,
-                                                     const std::optional<std::string>& trusted) {
+std::expected<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::istream& bytes,
+                                                      const std::function<void(SweepRow)>& take,
+                                                      const std::optional<std::string>& trusted) {
   SweepReader reader(sweep, take, trusted);
-  if (auto refusal = reader.read(bytes)) return std::move(*refusal);
+  if (auto refusal = reader.read(bytes)) return std::unexpected(*std::move(refusal));
   return std::move(reader.file);
 }
 

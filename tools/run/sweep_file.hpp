@@ -4,11 +4,11 @@
 // program and has the right checksum. A file of the release a9898f9 lacks these two columns. So its lines are kept, but
 // not read as results.
 #pragma once
+#include <expected>
 #include <iosfwd>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "tools/run/sweep.hpp"
@@ -38,8 +38,8 @@ struct SweepFile {
 /// settings with another scenario, or a line that was changed. A file with old columns gives only `unproven`.
 /// It gives each result to `take`. The stream must be able to seek.
 /// The lines of the program `trusted` are results too.
-std::variant<SweepFile, std::string> read_sweep_file(const Sweep&, std::istream& bytes,
-                                                     const std::function<void(SweepRow)>& take,
-                                                     const std::optional<std::string>& trusted = {});
+std::expected<SweepFile, std::string> read_sweep_file(const Sweep&, std::istream& bytes,
+                                                      const std::function<void(SweepRow)>& take,
+                                                      const std::optional<std::string>& trusted = {});
 
 }  // namespace faultline::tools

@@ -36,9 +36,8 @@ SweepFile SweepOutput::read(const std::function<void(SweepRow)>& take,
   std::ifstream in(path_, std::ios::binary);
   if (!in) throw Misuse{path_ + " cannot be read: " + std::strerror(errno)};
   auto file = read_sweep_file(sweep_, in, take, trusted);
-  if (const auto* wrong = std::get_if<std::string>(&file))
-    throw Misuse{"--out " + path_ + " cannot be resumed: " + *wrong + ". Write to another file"};
-  return std::get<SweepFile>(std::move(file));
+  if (!file) throw Misuse{"--out " + path_ + " cannot be resumed: " + file.error() + ". Write to another file"};
+  return *std::move(file);
 }
 
 void SweepOutput::keep_doubtful_end() {

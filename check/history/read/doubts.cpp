@@ -99,7 +99,7 @@ std::string question_of_member(const std::string& name, const std::string& role)
 std::int64_t hash_of_member(const edn::Form& form) {
   if (form.kind == edn::Kind::Number) return form.number;
   const auto value = FormValues().value_of(form);
-  return static_cast<std::int64_t>(hash_of(value.index() == 0 ? to_text(std::get<0>(value)) : form.text));
+  return static_cast<std::int64_t>(hash_of(value ? to_text(*value) : form.text));
 }
 
 /// When the invocation and the answer of an operation were, by another clock.

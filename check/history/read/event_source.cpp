@@ -315,7 +315,7 @@ std::string EventSource::name_of(std::uint64_t client) const {
 std::optional<Value> EventSource::initial() const {
   if (!initial_) return std::nullopt;
   auto value = values_.value_of(*initial_);
-  return value.index() == 0 ? std::optional(std::get<0>(std::move(value))) : std::nullopt;
+  return value ? std::optional(*std::move(value)) : std::nullopt;
 }
 
 void EventSource::survey_values() {
@@ -363,8 +363,8 @@ Event EventSource::at(std::size_t entry) const {
   event.at = raw.at, event.is_final = raw.is_final, event.fail = raw.fail;
   const auto value_of = [&](const edn::Form& form) {
     auto value = values_.value_of(form);
-    if (value.index() == 0) return std::get<0>(std::move(value));
-    event.unreadable = {event.offset, std::get<1>(std::move(value)), event.line, event.column};
+    if (value) return *std::move(value);
+    event.unreadable = {event.offset, std::move(value).error(), event.line, event.column};
     return Value();
   };
   if (raw.key) event.key = value_of(*raw.key);

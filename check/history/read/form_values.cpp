@@ -27,21 +27,22 @@ std::string character_named(const std::string& spelling) {
 }
 
 /// Characters, regular expressions and symbols become texts that show what they were: \a, #"a" and 'a.
-std::variant<Value, std::string> value_of_atom(const std::string& spelling) {
+std::expected<Value, std::string> value_of_atom(const std::string& spelling) {
   if (spelling == "NaN") return *number_value("##NaN");
   if (spelling == "Infinity") return *number_value("##Inf");
   if (spelling == "-Infinity") return *number_value("##-Inf");
   if (auto number = number_value(spelling)) return *std::move(number);
   const std::size_t first = std::min(spelling.find_first_not_of("+-."), spelling.size());
   if (spelling[first] >= '0' && spelling[first] <= '9')
-    return "found " + json_text::shorten(spelling, 40) + ", which is not a number such as 1, 1N, 1.5, 1.5M, 1e3 or 1/3";
+    return std::unexpected("found " + json_text::shorten(spelling, 40) +
+                           ", which is not a number such as 1, 1N, 1.5, 1.5M, 1e3 or 1/3");
   if (is_among(spelling, {"null", "NULL", "None", "Nil", "undefined", "True", "False"}))
-    return "found " + spelling + "; EDN has nil, true and false";
+    return std::unexpected("found " + spelling + "; EDN has nil, true and false");
   if (spelling.starts_with('\\')) return Value(character_named(spelling));
   return Value(spelling.starts_with('#') ? spelling : "'" + spelling);
 }
 
-std::variant<Value, std::string> map_of_items(Value::List items) {
+std::expected<Value, std::string> map_of_items(Value::List items) {
   std::vector<std::pair<Value, Value>> entries;
   entries.reserve(items.size() / 2);
   for (std::size_t i = 0; i + 1 < items.size(); i += 2)
@@ -49,7 +50,7 @@ std::variant<Value, std::string> map_of_items(Value::List items) {
   std::ranges::sort(entries, {}, &std::pair<Value, Value>::first);
   const auto twice = std::ranges::adjacent_find(entries, {}, &std::pair<Value, Value>::first);
   if (twice == entries.end()) return map_value(std::move(entries));
-  return "found a map that has the key " + json_text::shorten(to_text(twice->first), 40) + " twice";
+  return std::unexpected("found a map that has the key " + json_text::shorten(to_text(twice->first), 40) + " twice");
 }
 
 }  // namespace
@@ -59,7 +60,7 @@ void FormValues::collect(const edn::Form& form) {
   if (form.kind == edn::Kind::Keyword && !is_among(form.text, {"timed-out", "from", "to", "amount"}))
     keywords_.insert(form.text);
   if (form.kind == edn::Kind::Set && are_sets_values_)
-    if (auto value = FormValues().value_of(form); value.index() == 0) sets_.insert(std::get<0>(std::move(value)));
+    if (auto value = FormValues().value_of(form)) sets_.insert(*std::move(value));
   for (std::size_t i = is_step_form(form) ? 1 : 0; i < form.items.size(); ++i) collect(form.items[i]);
 }
 
@@ -68,7 +69,7 @@ void FormValues::find_clashes(const edn::Form& form) {
   while (form.kind == edn::Kind::Text && form.text.starts_with(keyword_mark_)) keyword_mark_ += keyword_mark_;
   if (form.kind == edn::Kind::List && !sets_.empty() && !do_sets_clash_) {
     const auto value = FormValues().value_of(form);
-    do_sets_clash_ = value.index() == 0 && sets_.contains(std::get<0>(value));
+    do_sets_clash_ = value && sets_.contains(*value);
   }
   for (const edn::Form& item : form.items) find_clashes(item);
 }
@@ -86,7 +87,7 @@ std::vector<std::string> FormValues::notes() const {
   return notes;
 }
 
-std::variant<Value, std::string> FormValues::value_of(const edn::Form& form) const {
+std::expected<Value, std::string> FormValues::value_of(const edn::Form& form) const {
   using edn::Kind;
   switch (form.kind) {
     case Kind::Nil:
@@ -110,8 +111,8 @@ std::variant<Value, std::string> FormValues::value_of(const edn::Form& form) con
   items.reserve(form.items.size());
   for (const edn::Form& item : form.items) {
     auto value = value_of(item);
-    if (value.index() != 0) return value;
-    items.push_back(std::get<0>(std::move(value)));
+    if (!value) return value;
+    items.push_back(*std::move(value));
   }
   if (is_step_form(form)) items[0] = form.items[0].text;
   if (form.kind == Kind::Map) return map_of_items(std::move(items));

@@ -4,9 +4,9 @@
 // becomes [1 2]. That would make different values equal in a history that has both :x and "x", or both #{1 2} and
 // [1 2]. So the forms of a history are surveyed first. In such a history :x becomes ":x", and a set {"set" [1 2]}.
 #pragma once
+#include <expected>
 #include <set>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "check/history/edn.hpp"
@@ -27,7 +27,7 @@ class FormValues {
   std::vector<std::string> notes() const;
 
   /// Returns the value, or why the form has none.
-  std::variant<Value, std::string> value_of(const edn::Form&) const;
+  std::expected<Value, std::string> value_of(const edn::Form&) const;
 
  private:
   bool are_sets_values_, do_sets_clash_ = false;

@@ -226,7 +226,7 @@ std::optional<std::int64_t> whole_number(const edn::Form& form) {
 std::string shown(const edn::Form& form) {
   if (form.kind == edn::Kind::Other) return json_text::shorten(form.text, 40);
   const auto value = FormValues().value_of(form);
-  return value.index() == 0 ? json_text::shorten(to_text(std::get<0>(value)), 40) : "a collection";
+  return value ? json_text::shorten(to_text(*value), 40) : "a collection";
 }
 
 bool is_timed_operation(const edn::Form& record, bool is_among_events) {
