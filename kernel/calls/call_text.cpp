@@ -1,7 +1,8 @@
 // call_text.cpp: system calls as text, for gaps and for the records of calls.
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <cstring>
-#include <sstream>
 
 #include "kernel/calls/call.hpp"
 #include "kernel/syscalls.hpp"
@@ -42,20 +43,15 @@ constexpr auto call_forms = std::to_array<CallForm>({
     {"ipip", " renameat renameat2 linkat "},
 });
 
-std::string hexadecimal_argument(std::uint64_t value) {
-  std::ostringstream text;
-  text << std::showbase << std::hex << value;
-  return text.str();
-}
+std::string hexadecimal_argument(std::uint64_t value) { return value == 0 ? "0" : fmt::format("{:#x}", value); }
 
 std::string quoted_argument(std::string_view bytes) {
-  constexpr std::string_view digits = "0123456789abcdef";
   std::string text = "\"";
   for (const char c : bytes) {
     const auto byte = static_cast<unsigned char>(c);
     if (c == '\n') text += "\\n";
     else if (c == '"' || c == '\\') text += {'\\', c};
-    else if (byte < ' ' || byte > '~') text += {'\\', 'x', digits[byte / 16], digits[byte % 16]};
+    else if (byte < ' ' || byte > '~') text += fmt::format("\\x{:02x}", byte);
     else text += c;
   }
   return text + '"';

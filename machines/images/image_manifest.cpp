@@ -1,5 +1,7 @@
 #include "machines/images/image_manifest.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -28,11 +30,7 @@ std::string blob_of_descriptor(const ImageJson& descriptor) {
   return "blobs/sha256/" + digits_of_digest(descriptor.at("digest"));
 }
 
-std::string joined_image_names(const std::set<std::string>& names) {
-  std::string text;
-  for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;
-  return text;
-}
+std::string joined_image_names(const std::set<std::string>& names) { return fmt::to_string(fmt::join(names, ", ")); }
 
 /// Removes the registry and "library/", which Docker adds to a short name.
 std::string short_image_name(std::string name) {

@@ -2,6 +2,7 @@
 
 #include "machines/rpc/frames.hpp"
 #include "machines/rpc/summary.hpp"
+#include "sim/core/safe_text.hpp"
 
 namespace faultline::rpc {
 namespace {
@@ -16,13 +17,6 @@ enum PostgresOid : std::uint16_t {
   JsonbOid = 3802
 };
 
-std::string postgres_hex(std::string_view bytes) {
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string text;
-  for (const unsigned char byte : bytes) text += {digits[byte / 16], digits[byte % 16]};
-  return text;
-}
-
 /// `binary_type` is 0 for a value in text format, or of unknown type.
 std::string text_of_postgres_value(std::string_view value, std::uint64_t binary_type) {
   const auto has = [&](PostgresOid type, std::size_t size) { return binary_type == type && value.size() == size; };
@@ -31,14 +25,14 @@ std::string text_of_postgres_value(std::string_view value, std::uint64_t binary_
   if (has(Int4Oid, 4)) return std::to_string(static_cast<std::int32_t>(big_endian(value)));
   if (has(Int8Oid, 8)) return std::to_string(static_cast<std::int64_t>(big_endian(value)));
   if (has(UuidOid, 16)) {
-    std::string text = postgres_hex(value);
+    std::string text = hex_text(value);
     for (const std::size_t at : {20U, 16U, 12U, 8U}) text.insert(at, 1, '-');
     return text;
   }
   if (binary_type == JsonbOid) take_bytes(value, 1);  // its version
   value = value.substr(0, longest_summary);
   if (value.empty()) return "''";
-  return is_text(value) ? std::string(value) : postgres_hex(value).insert(0, "0x");
+  return is_text(value) ? std::string(value) : "0x" + hex_text(value);
 }
 
 std::string text_of_postgres_values(std::string_view fields, const std::vector<std::uint64_t>& binary_types) {

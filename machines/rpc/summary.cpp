@@ -1,5 +1,7 @@
 #include "machines/rpc/summary.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 
 namespace faultline::rpc {
@@ -15,12 +17,11 @@ void cut_summary(std::string& summary) {
 }  // namespace
 
 std::string one_line(std::string_view text) {
-  constexpr std::string_view digits = "0123456789abcdef";
   std::string line;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
     if (byte > ' ' && byte <= '~') line += c;
-    else if (!is_whitespace_byte(c)) line += {'\\', 'x', digits[byte / 16], digits[byte % 16]};
+    else if (!is_whitespace_byte(c)) line += fmt::format("\\x{:02x}", byte);
     else if (!line.empty() && line.back() != ' ') line += ' ';
   }
   if (line.ends_with(' ')) line.pop_back();

@@ -1,5 +1,7 @@
 #include "machines/workloads/wire_values.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <optional>
 #include <stdexcept>
@@ -21,11 +23,7 @@ std::vector<std::string> items_of_argument(std::string_view json, std::optional<
   return items;
 }
 
-std::string json_list_of(const std::vector<std::string>& items) {
-  std::string inside;
-  for (const std::string& item : items) inside += (inside.empty() ? "" : ",") + item;
-  return '[' + inside + ']';
-}
+std::string json_list_of(const std::vector<std::string>& items) { return fmt::format("[{}]", fmt::join(items, ",")); }
 
 /// Only the text that a number was written as is a number again. So "03" and "3 " stay visible as wrong values.
 std::optional<std::string> json_of_stored_value(MachineWorkload::Kind kind, const StoredValue& value) {

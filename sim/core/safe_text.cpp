@@ -1,5 +1,7 @@
 #include "sim/core/safe_text.hpp"
 
+#include <sodium.h>
+
 #include <algorithm>
 #include <boost/nowide/utf/utf.hpp>
 #include <utility>
@@ -64,6 +66,12 @@ std::string terminal_text(std::string_view text) {
     for (int shift = 12; shift >= 0; shift -= 4) shown += "0123456789abcdef"[code >> shift & 15];
   });
   return shown;
+}
+
+std::string hex_text(std::string_view bytes) {
+  std::string digits(2 * bytes.size() + 1, '\0');
+  return sodium_bin2hex(digits.data(), digits.size(), reinterpret_cast<const unsigned char*>(bytes.data()),
+                        bytes.size());
 }
 
 std::string xml_text(std::string_view text) {

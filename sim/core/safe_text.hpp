@@ -19,6 +19,9 @@ std::string csv_text(std::string_view text);
 /// The csv_text(), in quotes if it needs them.
 std::string csv_cell(std::string_view text);
 
+/// Two lower-case hexadecimal digits for each byte.
+std::string hex_text(std::string_view bytes);
+
 /// The beginning of the text, with at most so many bytes. It does not end inside a character.
 std::string_view cut_at_character(std::string_view text, std::size_t most_bytes);
 

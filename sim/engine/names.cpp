@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "sim/core/safe_text.hpp"
+
 namespace faultline {
 namespace {
 
@@ -25,16 +27,6 @@ std::string kind_name(Kind kind) { return name(kind_names, static_cast<std::uint
 std::string drop_reason_name(std::uint64_t number) { return name(drop_reasons, number, "DropReason"); }
 std::string end_reason_name(std::uint64_t number) { return name(end_reasons, number, "EndReason"); }
 
-std::string hex_json(std::string_view bytes) {
-  constexpr char digits[] = "0123456789abcdef";
-  std::string text = R"({"hex":")";
-  text.reserve(text.size() + 2 * bytes.size() + 2);
-  for (const char c : bytes) {
-    const auto byte = static_cast<unsigned char>(c);
-    text += digits[byte >> 4];
-    text += digits[byte & 15];
-  }
-  return text += "\"}";
-}
+std::string hex_json(std::string_view bytes) { return R"({"hex":")" + hex_text(bytes) + "\"}"; }
 
 }  // namespace faultline

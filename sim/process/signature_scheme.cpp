@@ -8,6 +8,7 @@
 
 #include "sim/core/codec.hpp"
 #include "sim/core/hash.hpp"
+#include "sim/core/safe_text.hpp"
 #include "sim/process/signature.hpp"
 
 namespace faultline {
@@ -76,14 +77,7 @@ std::string SignatureScheme::mac(ProcessId from, ProcessId to, std::string_view 
 }
 
 void Signature::put_json(json::Writer& out) const {
-  constexpr std::string_view digits = "0123456789abcdef";
-  out.out += '"';
-  for (const char c : std::string_view(bytes).substr(0, 4)) {
-    const auto byte = static_cast<unsigned char>(c);
-    out.out += digits[byte >> 4];
-    out.out += digits[byte & 15];
-  }
-  out.out += '"';
+  json::quote(out.out, hex_text(std::string_view(bytes).substr(0, 4)));
 }
 
 std::string signed_text(std::string_view path, std::uint32_t type, std::string_view value) {

@@ -7,6 +7,7 @@
 #include <new>
 #include <set>
 
+#include "sim/core/safe_text.hpp"
 #include "sim/process/built_in.hpp"
 
 namespace faultline {
@@ -118,13 +119,7 @@ void put_json(json::Writer& out, std::uint32_t type, std::string_view bytes) {
     if (readable) return void(out.out += '}');
     out.out.resize(before);
   }
-  constexpr char hex[] = "0123456789abcdef";
-  std::string digits;
-  for (unsigned char c : bytes) {
-    digits += hex[c >> 4];
-    digits += hex[c & 15];
-  }
-  out.out += "{\"type\":" + std::to_string(type) + ",\"bytes\":\"" + digits + "\"}";
+  out.out += "{\"type\":" + std::to_string(type) + ",\"bytes\":\"" + hex_text(bytes) + "\"}";
 }
 
 std::string_view Payload::type_name() const {

@@ -1,4 +1,6 @@
 // faultline list: names the protocols, ports, properties, faults and scenarios.
+#include <spdlog/fmt/fmt.h>
+
 #include <functional>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -52,10 +54,8 @@ std::vector<Entry> properties() {
     std::set<std::string> texts, labels;
     for (const auto& port : about["ports"])
       texts.insert(port["text"].get<std::string>()), labels.insert(port["label"].get<std::string>());
-    std::string text, label;
-    for (const auto& l : labels) label += (label.empty() ? "" : " ") + l;
-    for (const auto& t : texts) text += (text.empty() ? "" : " Or: ") + t;
-    all.push_back({name, {about["ports"][0]["kind"].get<std::string>(), text + " (" + label + ")"}});
+    const std::string text = fmt::format("{} ({})", fmt::join(texts, " Or: "), fmt::join(labels, " "));
+    all.push_back({name, {about["ports"][0]["kind"].get<std::string>(), text}});
   }
   return all;
 }
@@ -149,8 +149,7 @@ int List::list_matches(const std::string& words, const Console& console) const {
 }
 
 int List::run(Console& console) {
-  std::string what;
-  for (const std::string& word : words_) what += (what.empty() ? "" : " ") + word;
+  std::string what = fmt::to_string(fmt::join(words_, " "));
   for (const Section& section : sections())
     if (is_same_name(section.name, what)) what = section.name;
   if (!what.empty() && std::ranges::count(section_names(), what) == 0) return list_matches(what, console);

@@ -14,6 +14,7 @@
 #include "protocols/byzantine/ports.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/ports.hpp"
+#include "sim/core/safe_text.hpp"
 #include "sim/process/item.hpp"
 #include "sim/process/process.hpp"
 #include "tools/command_line/command.hpp"
@@ -26,13 +27,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-std::string to_hex(std::string_view bytes) {
-  constexpr char digits[] = "0123456789abcdef";
-  std::string text;
-  for (const unsigned char byte : bytes) text.append(1, digits[byte >> 4]).append(1, digits[byte & 15]);
-  return text;
-}
-/// Returns nothing if to_hex() does not write such a text.
+/// Returns nothing if hex_text() does not write such a text.
 std::optional<std::string> from_hex(std::string_view text) {
   if (text.size() % 2 != 0 || text.find_first_not_of("0123456789abcdef") != text.npos) return std::nullopt;
   const auto value = [](char c) { return c <= '9' ? c - '0' : c - 'a' + 10; };
@@ -170,7 +165,7 @@ class RealNode {
         indications.emplace_back(e.type, std::move(event));
       } else if (e.kind == Effect::Kind::Send) {
         if (e.to == self_) to_itself.push_back(bytes);
-        else write(names_.at(index(e.to)), "\"type\":\"faultline\",\"wire\":\"" + to_hex(bytes) + "\"");
+        else write(names_.at(index(e.to)), "\"type\":\"faultline\",\"wire\":\"" + hex_text(bytes) + "\"");
       }
     }
     for (const auto& [type, event] : indications) indicate(*type, event);

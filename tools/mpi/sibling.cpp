@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/core/build_id.hpp"
+#include "sim/core/safe_text.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -13,10 +14,7 @@ namespace {
 bool has_link_id(const std::string& file, std::string_view id) {
   std::string page(4096, '\0');
   std::ifstream(file, std::ios::binary).read(page.data(), static_cast<std::streamsize>(page.size()));
-  constexpr std::string_view digit = "0123456789abcdef";
-  std::string digits;
-  for (const unsigned char byte : page) digits += {digit[byte / 16], digit[byte % 16]};
-  return !id.empty() && digits.contains(id);
+  return !id.empty() && hex_text(page).contains(id);
 }
 
 }  // namespace

@@ -1,4 +1,6 @@
 // The page has a row for each algorithm, made from its `about` and from the scenarios that run it.
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <ostream>
 
@@ -31,9 +33,7 @@ std::string scenarios_of(const Algorithm& algorithm, const std::vector<KnownScen
   }
   constexpr std::size_t most = 3;
   if (own.empty() && below.size() > most) below.resize(most);
-  std::string text;
-  for (const std::string& link : own.empty() ? below : own) text += (text.empty() ? "" : ", ") + link;
-  return text;
+  return fmt::to_string(fmt::join(own.empty() ? below : own, ", "));
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include "tools/report/exploration.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
@@ -66,11 +68,7 @@ std::string sentence(const ExploredEvent& e) {
 /// Returns the effects of the event as lines of text.
 std::vector<std::string> results(const ExploredEvent& e) {
   std::vector<std::string> lines;
-  if (!e.draws.empty()) {
-    std::string numbers;
-    for (std::uint64_t n : e.draws) numbers += (numbers.empty() ? "" : ", ") + std::to_string(n);
-    lines.push_back("its random numbers: " + numbers);
-  }
+  if (!e.draws.empty()) lines.push_back(fmt::format("its random numbers: {}", fmt::join(e.draws, ", ")));
   for (const Payload& indication : e.indications)
     lines.push_back("it indicates " + label(indication.type(), indication.bytes()));
   return lines;

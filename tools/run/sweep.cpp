@@ -29,6 +29,7 @@
 #include "tools/run/values.hpp"
 #include "tools/sweep/ranks.hpp"
 #include "tools/sweep/sweep_columns.hpp"
+#include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -51,12 +52,6 @@ std::vector<std::string> split(std::string_view text, char separator) {
     else if (!quoted && (c == ']' || c == '}')) --depth;
   }
   return values;
-}
-
-std::string hexadecimal(std::uint64_t number) {
-  char text[17];
-  std::snprintf(text, sizeof text, "%016llx", static_cast<unsigned long long>(number));
-  return text;
 }
 
 std::string id_of_scenario(const std::string& text) {
@@ -100,7 +95,7 @@ SweepRow run_one(const Sweep& sweep, std::uint64_t number) {
   check_programs(combination.loaded.scenario, combination.programs);
   row.verdict = name_of(run.verdict);
   row.expected = run.expected;
-  row.digest = hexadecimal(run.digest);
+  row.digest = digest_text(run.digest);
   for (const RunValue& v : values_of(run, sweep.messages)) {
     if (v.is_lower_bound) row.lower_bounds.push_back(row.values.size());
     row.values.push_back(v.value);
@@ -153,7 +148,7 @@ std::string answer_for_run(const Sweep& sweep, const SweepColumns& columns, std:
   }
 }
 
-std::string sweep_hash(std::string_view bytes) { return hexadecimal(XXH3_64bits(bytes.data(), bytes.size())); }
+std::string sweep_hash(std::string_view bytes) { return digest_text(XXH3_64bits(bytes.data(), bytes.size())); }
 
 void sort_rows(std::vector<SweepRow>& rows) {
   std::ranges::sort(rows, {}, [](const SweepRow& r) { return std::pair(r.combination, r.seed); });
@@ -236,7 +231,7 @@ std::variant<Sweep, std::vector<Problem>> make_sweep(const std::string& file, co
 }
 
 void name_build(Sweep& sweep, std::uint64_t build) {
-  for (Combination& one : sweep.combinations) one.program = sweep_hash(hexadecimal(build) + hexadecimal(one.programs));
+  for (Combination& one : sweep.combinations) one.program = sweep_hash(digest_text(build) + digest_text(one.programs));
 }
 
 void make_missing_runs(const Sweep& sweep, const RunSet& done, const SweepOptions& options) {

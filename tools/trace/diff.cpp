@@ -1,5 +1,7 @@
 #include "tools/trace/diff.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <iomanip>
 #include <ostream>
@@ -50,12 +52,11 @@ class Fields {
     return r.body.empty() ? "nothing" : text.label(r, 200);
   }
   static std::string quoted(std::string_view text) {
-    constexpr std::string_view digits = "0123456789abcdef";
     std::string out = "'";
     for (const char c : text) {
       const auto byte = static_cast<unsigned char>(c);
       if (byte >= ' ' && byte < 127 && c != '\\') out += c;
-      else out += std::string("\\x") + digits[byte >> 4] + digits[byte & 15];
+      else out += fmt::format("\\x{:02x}", byte);
     }
     return out + '\'';
   }

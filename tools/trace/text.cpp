@@ -1,5 +1,7 @@
 #include "tools/trace/text.hpp"
 
+#include <spdlog/fmt/fmt.h>
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <regex>
@@ -130,22 +132,20 @@ std::string time_text(Duration span) {
 std::string time_text(Time at) { return time_text(at.time_since_epoch()); }
 
 std::string printable(const std::string& text) {
-  constexpr std::string_view digits = "0123456789abcdef";
   std::string out;
   for (unsigned char c : text) {
     if (c >= ' ' && c != 127) out += static_cast<char>(c);
-    else out += std::string("\\x") + digits[c >> 4] + digits[c & 15];
+    else out += fmt::format("\\x{:02x}", c);
   }
   return out;
 }
 
 /// $'a\xe9', which a shell reads as the bytes that a terminal could not show.
 static std::string quoted_by_bytes(const std::string& word) {
-  constexpr std::string_view digits = "0123456789abcdef";
   std::string text = "$'";
   for (const unsigned char c : word) {
     if (c >= ' ' && c <= '~' && c != '\'' && c != '\\') text += static_cast<char>(c);
-    else text += std::string("\\x") + digits[c >> 4] + digits[c & 15];
+    else text += fmt::format("\\x{:02x}", c);
   }
   return text + "'";
 }
@@ -172,11 +172,7 @@ std::string process_text(ProcessId process) {
   return process == nobody ? "nobody" : 'p' + std::to_string(index(process));
 }
 
-std::string digest_text(std::uint64_t digest) {
-  std::string text(16, '0');
-  for (std::size_t i = 16; i-- > 0; digest >>= 4) text[i] = "0123456789abcdef"[digest & 15];
-  return text;
-}
+std::string digest_text(std::uint64_t digest) { return fmt::format("{:016x}", digest); }
 
 std::string json_string(std::string_view text) {
   return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);

@@ -1,3 +1,5 @@
+#include <spdlog/fmt/fmt.h>
+
 #include "tools/trace/tla_run.hpp"
 
 namespace faultline::tla {
@@ -47,10 +49,6 @@ std::string to_range(std::uint64_t first, std::uint64_t last) {
   return std::to_string(first) + " .. " + std::to_string(last);
 }
 
-std::string to_set(const std::set<std::uint32_t>& numbers) {
-  std::string items;
-  for (const auto number : numbers) items += (items.empty() ? "" : ", ") + std::to_string(number);
-  return "{" + items + "}";
-}
+std::string to_set(const std::set<std::uint32_t>& numbers) { return fmt::format("{{{}}}", fmt::join(numbers, ", ")); }
 
 }  // namespace faultline::tla
