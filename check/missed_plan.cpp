@@ -79,10 +79,7 @@ bool reproduces_failure(const Scenario& s) {
 }
 
 bool has_fault_begun(const Fault& fault, const FaultReport& report) {
-  const bool needs_match = std::holds_alternative<DropFault>(fault.what) ||
-                           std::holds_alternative<HoldFault>(fault.what) ||
-                           std::holds_alternative<BuggifyFault>(fault.what);
-  return report.began && (!needs_match || report.effects > 0);
+  return report.began && (!about(fault).needs_match || report.effects > 0);
 }
 
 std::vector<std::size_t> find_missed_faults(const std::vector<Fault>& plan, const std::vector<bool>& has_begun) {

@@ -18,7 +18,6 @@ void require_plan_to_happen(const Scenario&, JudgedRun&);
 /// A fix may rightly keep the faults of such a scenario from beginning.
 bool reproduces_failure(const Scenario&);
 
-/// A fault that selects messages or a branch begins with its first match.
 bool has_fault_begun(const Fault&, const FaultReport&);
 
 /// The lines of the plan that have not begun. Of a fault that repeats at equal intervals, as with "every", one

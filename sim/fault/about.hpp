@@ -17,6 +17,7 @@ struct FaultAbout {
   std::uint32_t least_processes = 1;  ///< that the scenario must have
   Among among = Among::Up;
   bool needs_machines = false;  ///< it applies only to Linux binaries
+  bool needs_match = false;     ///< it selects messages or a branch, and begins with its first match
 };
 
 /// How tools/cluster carries out a fault at a process that runs for real: the command for each target when the fault

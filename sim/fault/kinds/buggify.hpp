@@ -17,7 +17,8 @@ struct BuggifyFault {
                                     .summary = "At the target, ctx.buggify with the name \"branch\" returns true.",
                                     .counts = "branches taken",
                                     .lasts = true,
-                                    .afterwards = "After this time it returns false again."};
+                                    .afterwards = "After this time it returns false again.",
+                                    .needs_match = true};
 
   static void fields(auto&& field) {
     field("target", &BuggifyFault::target, {.about = "The processes that take the branch.", .required = true});

@@ -20,7 +20,8 @@ struct DropFault {
                                         "each link, \"count\" messages, starting with message number \"first\".",
                                     .counts = "messages dropped",
                                     .lasts = true,
-                                    .afterwards = "After this time no more messages are lost."};
+                                    .afterwards = "After this time no more messages are lost.",
+                                    .needs_match = true};
 
   static void fields(auto&& field) {
     field("from", &DropFault::from, {.about = "Messages from these processes. Default: all."});

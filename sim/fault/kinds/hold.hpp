@@ -21,7 +21,8 @@ struct HoldFault {
           "already in flight arrive as usual.",
       .counts = "messages held",
       .lasts = true,
-      .afterwards = "After this time the messages arrive, all at once."};
+      .afterwards = "After this time the messages arrive, all at once.",
+      .needs_match = true};
 
   static void fields(auto&& field) {
     field("from", &HoldFault::from, {.about = "Messages from these processes. Default: all."});
