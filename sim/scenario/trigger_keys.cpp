@@ -13,16 +13,9 @@ static std::vector<std::string> trigger_event_names() {
   return names;
 }
 
-/// The schema lists all events but "syscall".
-static std::vector<std::string> events_in_schema() {
-  std::vector<std::string> names = trigger_event_names();
-  std::erase(names, name_of(TriggerEvent::Syscall));
-  return names;
-}
-
 constexpr ValueOf<TriggerEvent> event_kind(
     {.text = R"({"enum": $words})",
-     .words = events_in_schema,
+     .words = trigger_event_names,
      .definition = "event_kind",
      .about = R"(The event type. A process "sends" or "receives" a message, gets a "request", "answers" its )"
               R"(client, "stores", fires a "timer", "logs" a line, "leads" from now on, "crashes" or "restarts". )"
