@@ -5,7 +5,7 @@
 
 #include "check/assumptions.hpp"
 #include "check/built_in_checkers.hpp"
-#include "check/excuses.hpp"
+#include "check/judged_position.hpp"
 #include "check/unknown_property.hpp"
 #include "sim/fault/fault.hpp"
 

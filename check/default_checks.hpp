@@ -1,9 +1,17 @@
-// default_checks.hpp: the violations of machines that need no key in the scenario.
+// default_checks.hpp: the properties and violations of machines that other parts treat in their own ways.
 #pragma once
 #include <algorithm>
 #include <chrono>
+#include <string_view>
 
-namespace faultline::default_checks {
+namespace faultline {
+
+/// A client got an answer that cannot be. Neither a short run nor a lack of requests can cause that.
+inline constexpr std::string_view check_of_client_history = "HISTORY";
+/// The clients got no answer in time. A lack of requests can cause that.
+inline constexpr std::string_view check_of_recovery = "RECOVERS";
+
+namespace default_checks {
 
 // Values of Violation::code.
 inline constexpr const char* unhandled_error = "unhandled-error";
@@ -18,4 +26,5 @@ inline std::chrono::nanoseconds final_outage_limit(std::chrono::nanoseconds slow
   return std::max<std::chrono::nanoseconds>(std::chrono::seconds(5), 2 * slowest_start);
 }
 
-}  // namespace faultline::default_checks
+}  // namespace default_checks
+}  // namespace faultline

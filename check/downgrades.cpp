@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "check/checks_of_clients.hpp"
+#include "check/default_checks.hpp"
 #include "check/forgetful.hpp"
 #include "check/history/run_rules.hpp"
 #include "check/judged_run.hpp"

@@ -8,18 +8,6 @@
 #include "sim/core/words.hpp"
 
 namespace faultline {
-namespace {
-
-thread_local std::optional<std::uint64_t> position_being_judged;
-
-}  // namespace
-
-JudgedPosition::JudgedPosition(std::optional<std::uint64_t> record)
-    : outer_(std::exchange(position_being_judged, record)) {}
-
-JudgedPosition::~JudgedPosition() { position_being_judged = outer_; }
-
-std::optional<std::uint64_t> JudgedPosition::current() { return position_being_judged; }
 
 void excuse_violations(std::vector<Finding>& findings, std::span<const RunExcuse> excuses) {
   for (const RunExcuse& excuse : excuses)

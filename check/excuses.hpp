@@ -11,20 +11,6 @@
 
 namespace faultline {
 
-/// While it lives, the checkers of this thread know no event after this position of the trace.
-class JudgedPosition {
- public:
-  explicit JudgedPosition(std::optional<std::uint64_t> record);
-  ~JudgedPosition();
-  JudgedPosition(const JudgedPosition&) = delete;
-  JudgedPosition& operator=(const JudgedPosition&) = delete;
-
-  static std::optional<std::uint64_t> current();
-
- private:
-  std::optional<std::uint64_t> outer_;
-};
-
 /// Makes each violation inconclusive that an excuse may have caused. If both causes fit, the reason is the gap.
 void excuse_violations(std::vector<Finding>&, std::span<const RunExcuse>);
 

@@ -204,4 +204,6 @@ std::set<std::string> property_names(const Deployment& deployment) {
   return names;
 }
 
+bool is_saved_failure(const Scenario& s) { return expects_violation(s.expect) || s.unconfirmed; }
+
 }  // namespace faultline

@@ -44,4 +44,7 @@ Expect expect_violation(const Deployment&, const std::string& module, const std:
 /// The names of properties that a scenario file with this deployment may use.
 std::set<std::string> property_names(const Deployment&);
 
+/// Whether the file expects a violation, or is an unconfirmed counterexample of `explore`.
+bool is_saved_failure(const Scenario&);
+
 }  // namespace faultline

@@ -2,7 +2,8 @@
 #include "check/judge.hpp"
 
 #include "check/checker_error.hpp"
-#include "check/excuses.hpp"
+#include "check/forgetful.hpp"
+#include "check/judged_position.hpp"
 #include "check/progress.hpp"
 
 namespace faultline {
@@ -69,6 +70,28 @@ void Judge::note_bound(const Observation& o) {
   if (!bound) return;
   auto& changes = bounds_[index(o.process)];
   if (changes.empty() || changes.back().second != *bound) changes.emplace_back(o.at, *bound);
+}
+
+void Judge::allow_forgetting() {
+  may_forget_ = true;
+  for (auto& [_, place] : places_) allow_forgetting(place);
+}
+
+void Judge::allow_forgetting(Place& place) {
+  place.each([&](Checker& any) {
+    if (auto* checker = dynamic_cast<ForgetfulChecker*>(&any))
+      checker->forgetting.allow(place.stack->root().algorithm->about.model != Model::FailRecovery);
+  });
+}
+
+bool Judge::has_forgotten_too_much() const {
+  const auto went_too_far = [](const Checker* any) {
+    const auto* checker = dynamic_cast<const ForgetfulChecker*>(any);
+    return checker && checker->forgetting.went_too_far();
+  };
+  return std::ranges::any_of(places_, [&](const auto& entry) {
+    return went_too_far(entry.second.checker.get()) || went_too_far(entry.second.own.get());
+  });
 }
 
 }  // namespace faultline

@@ -8,11 +8,9 @@
 #include "check/downgrades.hpp"
 #include "check/forgetful.hpp"
 #include "check/marks_of_machines.hpp"
-#include "check/stopped_run.hpp"
 #include "check/unasked_properties.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/process/handler_call.hpp"
-#include "sim/process/runs_program.hpp"
 #include "sim/recording/scheduled.hpp"
 
 namespace faultline {
@@ -68,7 +66,7 @@ template <class Run> void finish_event(Run& run, std::uint64_t events, const Jud
 bool is_repeatable(const Deployment& deployment) {
   for (const auto& stack : deployment.stacks())
     for (const auto& [_, layer] : stack->layers())
-      if (runs_program(*layer.algorithm)) return false;
+      if (layer.algorithm->runs_program) return false;
   return !handler_watch;
 }
 

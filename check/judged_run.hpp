@@ -69,6 +69,10 @@ struct JudgedRun {
 /// Runs the scenario with its own seed. Throws std::invalid_argument if it does not fit its protocol.
 JudgedRun judged_run(const Scenario&, Deployment, const JudgedRunOptions& = {});
 
+/// As judged_run(), but the run ends at `stop`, which is at most Scenario::until. It is not extended. A lower
+/// `until` would give another run, because the finale of machines moves.
+JudgedRun judged_run_up_to(Time stop, const Scenario&, const Deployment&, const JudgedRunOptions&);
+
 struct JudgedReplay {
   JudgedRun run;                                 ///< empty if there is a divergence
   std::optional<ReplayDivergence> divergence;    ///< the replay did something else than was recorded

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "check/checks_of_clients.hpp"
+#include "check/default_checks.hpp"
 #include "check/downgrades.hpp"
 #include "check/history/run_rules.hpp"
 

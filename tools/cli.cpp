@@ -1,7 +1,7 @@
 #include "tools/cli.hpp"
 
 #include "tools/built_commit.hpp"
-#include "tools/version_text.hpp"
+#include "tools/command_line/usage.hpp"
 
 namespace faultline::tools {
 

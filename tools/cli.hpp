@@ -1,20 +1,9 @@
-// cli.hpp: the command line, for `faultline` and for programs of your own.
-//
-// A program that knows protocols of its own gets every command of `faultline` in five lines:
-//
-//     #include "my_protocol.hpp"
-//     #include "tools/cli.hpp"
-//
-//     int main(int argc, char** argv) {
-//       faultline::know<MyProtocol>();            // and know_checker<MyPort, MyChecker>(), if it has one
-//       return faultline::tools::main(argc, argv);
-//     }
+// cli.hpp: what a program with the commands of `faultline` calls, as <faultline/main.hpp> offers it.
 //
 // Linked with faultline::faultline, it simulates, as `faultline` does. Linked with faultline::mpi instead, it is a rank
 // of an MPI job, as `faultline-mpi` is. The function `faultline_program` of the CMake package makes both programs.
 #pragma once
 #include <string>
-#include <vector>
 
 namespace faultline::tools {
 
@@ -34,12 +23,5 @@ int main(int argc, char** argv, const std::string& called = "");
 
 /// Such as "0.6.0".
 const char* version();
-
-/// A command with its options, such as "--seed". Tests use it.
-struct CommandWords {
-  std::string name;  ///< empty for the options without a command
-  std::vector<std::string> options;
-};
-std::vector<CommandWords> command_words();
 
 }  // namespace faultline::tools

@@ -12,7 +12,6 @@
 #include "sim/core/words.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/process/item.hpp"
-#include "sim/process/runs_program.hpp"
 
 namespace faultline {
 
@@ -189,7 +188,7 @@ std::string OperationRecorder::missing_usage() const {
   if (names.empty()) return "";
   const std::string cause =
       "the port " + std::string(port.name) + " does not declare which indication responds to " + enumerate(names);
-  if (runs_program(algorithm)) return cause;  // the author of a program has not written its port
+  if (algorithm.runs_program) return cause;  // the author of a program has not written its port
   const bool may_tell_more = port.answers.empty() && port.indications.size() > port.requests.size();
   return cause + ". If a client waits for each response, add this line to the port: " +
          "`static constexpr Usage usage = Usage::Sequential;`" +

@@ -12,7 +12,7 @@
 #include "tools/command_line/command.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
-#include "tools/report/json_version.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

@@ -7,7 +7,7 @@
 
 #include "sim/engine/facts.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "tools/system/changed_inputs.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 

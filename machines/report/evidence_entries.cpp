@@ -6,7 +6,7 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <cstring>
 
-#include "check/checks_of_clients.hpp"
+#include "check/default_checks.hpp"
 #include "sim/fault/call_pattern.hpp"
 #include "sim/scenario/machines.hpp"
 #include "tools/explain/emphasis.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "check/checks_of_clients.hpp"
+#include "check/default_checks.hpp"
 #include "machines/report/assumption_entries.hpp"
 #include "machines/report/evidence_entries.hpp"
 #include "tools/explain/hit_calls.hpp"

@@ -4,7 +4,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "check/checks_of_clients.hpp"
+#include "check/default_checks.hpp"
 #include "machines/report/connections.hpp"
 #include "machines/report/exchanges.hpp"
 #include "tools/trace/text.hpp"

@@ -9,7 +9,7 @@
 
 #include "kernel/machine.hpp"
 #include "sim/engine/simulator.hpp"
-#include "tools/system/call_divergence.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 

@@ -13,7 +13,7 @@
 #include "machines/run/machine_shell.hpp"
 #include "sim/core/safe_text.hpp"
 #include "tools/command_line/interrupt.hpp"
-#include "tools/run/stop_options.hpp"
+#include "tools/run/machine_options.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

@@ -5,12 +5,11 @@
 #include <algorithm>
 #include <mutex>
 
-#include "check/checks_of_clients.hpp"
 #include "check/default_checks.hpp"
-#include "check/excuses.hpp"
 #include "check/history/models.hpp"
 #include "check/history/verdict/history_verdict.hpp"
 #include "check/history/workloads/workloads.hpp"
+#include "check/judged_position.hpp"
 #include "check/vocabulary_scope.hpp"
 #include "machines/runtime/history_events.hpp"
 #include "machines/runtime/history_lacks.hpp"

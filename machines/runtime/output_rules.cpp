@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "check/excuses.hpp"
+#include "check/judged_position.hpp"
 #include "nodes/last_words.hpp"
 
 namespace faultline {

@@ -4,9 +4,8 @@
 
 #include <algorithm>
 
-#include "check/checks_of_clients.hpp"
 #include "check/default_checks.hpp"
-#include "check/excuses.hpp"
+#include "check/judged_position.hpp"
 #include "machines/runtime/recovery_log.hpp"
 #include "sim/core/json.hpp"
 #include "sim/fault/fault.hpp"

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "check/checks_of_clients.hpp"
 #include "check/default_checks.hpp"
 #include "check/premature.hpp"
 #include "faults/shrinking/passes.hpp"

@@ -3,7 +3,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "check/checks_of_clients.hpp"
+#include "check/default_checks.hpp"
 #include "check/judged_run.hpp"
 #include "check/progress.hpp"
 

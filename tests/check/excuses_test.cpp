@@ -2,6 +2,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "check/judged_position.hpp"
+
 namespace faultline {
 namespace {
 

@@ -7,6 +7,7 @@
 #include "sim/fault/fault.hpp"
 #include "tests/tools/command.hpp"
 #include "tools/cli.hpp"
+#include "tools/command_line/command_line.hpp"
 
 using namespace faultline::command;
 using Catch::Matchers::Contains;

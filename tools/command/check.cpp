@@ -8,7 +8,7 @@
 #include "tools/load/checker_guard.hpp"
 #include "tools/load/machine_inputs.hpp"
 #include "tools/load/scenario_warnings.hpp"
-#include "tools/report/json_version.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/run/load.hpp"
 #include "tools/run/scenario_files.hpp"
 

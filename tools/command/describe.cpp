@@ -11,7 +11,6 @@
 #include "tools/report/description_text.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/json_document.hpp"
-#include "tools/report/json_version.hpp"
 #include "tools/report/name_search.hpp"
 #include "tools/report/reference_pages.hpp"
 #include "tools/report/scenario_schema.hpp"

@@ -19,7 +19,7 @@
 #include "tools/command_line/time_limit.hpp"
 #include "tools/load/history_file.hpp"
 #include "tools/report/history_report.hpp"
-#include "tools/report/json_version.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {

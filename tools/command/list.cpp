@@ -12,7 +12,6 @@
 #include "tools/report/algorithms_page.hpp"
 #include "tools/report/descriptions.hpp"
 #include "tools/report/json_document.hpp"
-#include "tools/report/json_version.hpp"
 #include "tools/report/name_search.hpp"
 
 namespace faultline::tools {

@@ -15,6 +15,7 @@
 #include "tools/load/checker_guard.hpp"
 #include "tools/load/mpi_options.hpp"
 #include "tools/load/output_guard.hpp"
+#include "tools/load/scenario_inputs.hpp"
 #include "tools/load/scenario_warnings.hpp"
 #include "tools/page/page.hpp"
 #include "tools/page/page_cause.hpp"

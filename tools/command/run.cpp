@@ -4,10 +4,11 @@
 #include "tools/command_line/standby.hpp"
 #include "tools/command_line/time_limit.hpp"
 #include "tools/load/output_guard.hpp"
+#include "tools/load/scenario_inputs.hpp"
 #include "tools/load/suite_options.hpp"
 #include "tools/report/snapshot_report.hpp"
+#include "tools/run/machine_options.hpp"
 #include "tools/run/scenario_files.hpp"
-#include "tools/run/stop_options.hpp"
 #include "tools/system/modules.hpp"
 
 namespace faultline::tools {

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/command_line/options.hpp"
+#include "tools/command_line/usage.hpp"
 
 namespace faultline::tools {
 

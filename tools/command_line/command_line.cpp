@@ -11,10 +11,10 @@
 #include "tools/command_line/help.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/command_line/time_limit.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/load/output_guard.hpp"
 #include "tools/system/modules.hpp"
 #include "tools/system/program_changed.hpp"
-#include "tools/version_text.hpp"
 
 namespace faultline::tools {
 

@@ -54,4 +54,11 @@ void refuse_empty_values(const CLI::App&);
 /// Prints the manual page in the format of man(7).
 void print_manual(const CommandLine&, std::ostream&);
 
+/// A command with its options, such as "--seed". Tests use it.
+struct CommandWords {
+  std::string name;  ///< empty for the options without a command
+  std::vector<std::string> options;
+};
+std::vector<CommandWords> command_words();
+
 }  // namespace faultline::tools

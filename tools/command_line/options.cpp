@@ -2,7 +2,6 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <charconv>
 
 #include "sim/core/json.hpp"
 #include "sim/core/units.hpp"
@@ -27,13 +26,6 @@ std::uint64_t read_number(const std::string& name, const Argument& value, const 
 }
 
 }  // namespace
-
-std::optional<std::uint64_t> number_from(std::string_view text) {
-  std::uint64_t n = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n);
-  if (text.empty() || error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-  return n;
-}
 
 void Options::argument(const Argument& value, std::string& target, const std::string& text) {
   declared_.push_back({.name = value.name, .text = text, .value = value, .is_argument = true});
@@ -128,16 +120,6 @@ std::vector<NamedFile> Options::files() const {
   return files;
 }
 
-std::pair<std::uint64_t, std::uint64_t> seeds_from(const std::string& text) {
-  const auto dots = text.find("..");
-  const auto first = number_from(text.substr(0, dots));
-  const auto last = number_from(dots == text.npos ? "" : text.substr(dots + 2));
-  require(first && last && *first <= *last,
-          "--seeds takes the first and the last seed, such as 1..1000, found \"" + text + "\"");
-  require(*last - *first < std::uint64_t{1} << 53, "--seeds takes at most 2^53 seeds, found \"" + text + "\"");
-  return {*first, *last};
-}
-
 void add_json_flag(Options& options, bool& json) {
   options.flag("--json", json, "Print one JSON document instead of text");
 }
@@ -145,6 +127,12 @@ void add_json_flag(Options& options, bool& json) {
 void add_set_option(Options& options, std::vector<std::string>& sets) {
   options.option("--set", Argument::text("PATH=VALUE"), sets,
                  "Override a scenario value, such as processes.count=7 or /network/loss=5%; may be repeated");
+}
+
+void add_time_limit_option(Options& options, std::optional<Duration>& time, const std::string& without_limit) {
+  options.option("--for", Argument::time(), time,
+                 "Stop after this real time, such as 60s, even during a run, and report the results so far" +
+                     (without_limit.empty() ? "" : ". Default: " + without_limit));
 }
 
 }  // namespace faultline::tools

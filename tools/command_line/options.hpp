@@ -9,57 +9,13 @@
 #include <vector>
 
 #include "sim/core/types.hpp"
+#include "tools/command_line/usage.hpp"
 
 namespace CLI {
 class App;
 }
 
 namespace faultline::tools {
-
-/// Wrong usage of the command line. `sentence` says what was found and what is allowed.
-struct Misuse {
-  std::string sentence;
-};
-
-/// Throws Misuse unless `condition` is true.
-inline void require(bool condition, const std::string& sentence) {
-  if (!condition) throw Misuse{sentence};
-}
-
-/// What a command writes to the place that an option names. A file replaces only an earlier output of the same kind
-/// (tools/load/output_guard.hpp).
-enum class Writes : std::uint8_t {
-  Nothing,
-  Trace,
-  History,  ///< as text or SVG
-  HistorySvg,
-  Series,
-  Operations,
-  Junit,
-  Report,
-  Plot,
-  Markdown,
-  Coverage,
-  Export,
-  Archive,
-  Log,
-  Scenario,    ///< write it with write_scenario_file()
-  Failure,     ///< the same, but it replaces nothing
-  ByFormat,    ///< the command calls note_output() with the kind
-  Resumed,     ///< the command continues what is there, or rejects it; locked against other commands
-  Failures,    ///< a folder, which may not exist yet; write to it with save_failure()
-  Recordings,  ///< a folder for the ranks of one run
-  Logs,        ///< a folder, which may not exist yet; call note_output() for each of its files
-  NewFolder,   ///< a folder that is empty, or does not exist yet
-};
-inline bool writes_folder(Writes writes) { return writes >= Writes::Failures; }
-
-/// A file or a folder that the command line names.
-struct NamedFile {
-  std::string option;  ///< such as "--trace"
-  std::string path;
-  Writes writes = Writes::Nothing;
-};
 
 /// The form of an argument or of an option's value. Shell completion offers what fits.
 struct Argument {
@@ -150,13 +106,11 @@ class Options {
   std::vector<std::pair<std::size_t, std::function<std::vector<std::string>()>>> paths_;  // by index of declared_
 };
 
-/// The whole number that `text` is, or nothing.
-std::optional<std::uint64_t> number_from(std::string_view text);
-/// The first and the last seed of a text such as "1..1000". Throws Misuse.
-std::pair<std::uint64_t, std::uint64_t> seeds_from(const std::string& text);
-
 // Options that several commands have.
 void add_json_flag(Options&, bool&);
 void add_set_option(Options&, std::vector<std::string>&);
+
+/// `without_limit` ends the help text, if a command has a default.
+void add_time_limit_option(Options&, std::optional<Duration>&, const std::string& without_limit = {});
 
 }  // namespace faultline::tools

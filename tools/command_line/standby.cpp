@@ -13,8 +13,8 @@
 #include <tuple>
 
 #include "faults/process/process_end.hpp"
-#include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
+#include "tools/command_line/usage.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -8,8 +8,8 @@
 #include <system_error>
 #include <tuple>
 
-#include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
+#include "tools/command_line/usage.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -56,11 +56,5 @@ std::optional<std::chrono::milliseconds> TimeLimit::left() {
 }
 
 bool TimeLimit::has_expired() { return end_of_time_limit && std::chrono::steady_clock::now() >= *end_of_time_limit; }
-
-void add_time_limit_option(Options& options, std::optional<Duration>& time, const std::string& without_limit) {
-  options.option("--for", Argument::time(), time,
-                 "Stop after this real time, such as 60s, even during a run, and report the results so far" +
-                     (without_limit.empty() ? "" : ". Default: " + without_limit));
-}
 
 }  // namespace faultline::tools

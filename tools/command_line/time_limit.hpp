@@ -6,7 +6,7 @@
 #include <ctime>
 #include <optional>
 
-#include "tools/command_line/options.hpp"
+#include "sim/core/types.hpp"
 
 namespace faultline::tools {
 
@@ -29,8 +29,5 @@ class TimeLimit {
  private:
   std::optional<timer_t> timer_;
 };
-
-/// `without_limit` ends the help text, if a command has a default.
-void add_time_limit_option(Options&, std::optional<Duration>&, const std::string& without_limit = {});
 
 }  // namespace faultline::tools

@@ -3,7 +3,7 @@
 #include "tools/explain/maintainer_report.hpp"
 #include "tools/explain/state_steps.hpp"
 #include "tools/explain/steps.hpp"
-#include "tools/explain/violation/message_notes.hpp"
+#include "tools/explain/violation/notes.hpp"
 
 namespace faultline::tools::explain {
 

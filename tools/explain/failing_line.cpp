@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
-#include "check/checks_of_clients.hpp"
+#include "check/default_checks.hpp"
 #include "sim/fault/call_pattern.hpp"
 #include "tools/trace/stored_notes.hpp"
 

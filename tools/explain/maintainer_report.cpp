@@ -3,7 +3,7 @@
 #include <spdlog/fmt/fmt.h>
 
 #include "sim/core/safe_text.hpp"
-#include "tools/cli.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/explain/explainer.hpp"
 #include "tools/explain/logged_run.hpp"
 #include "tools/explain/selection.hpp"

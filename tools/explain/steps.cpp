@@ -2,6 +2,7 @@
 
 #include <spdlog/fmt/fmt.h>
 
+#include "tools/explain/explainer.hpp"
 #include "tools/report/step_words.hpp"
 #include "tools/trace/difference_of_values.hpp"
 #include "tools/trace/live_names.hpp"
@@ -83,7 +84,8 @@ violation::Notes notes_on(const Finding& finding, const Loaded& loaded, const Ru
     past.events.push_back({e.at, e.kind, e.process, e.peer, cause, e.number, log.is_kill(past.events.size())});
   }
   const PortInfo& port = *loaded.deployment.main()->root().algorithm->port;
-  return violation::find_notes({past, loaded.scenario, result.plan, port, format}, finding);
+  return explainer_of(system_of(loaded.scenario))
+      .find_notes({past, loaded.scenario, result.plan, port, format}, finding);
 }
 
 }  // namespace faultline::tools::explain

@@ -15,7 +15,7 @@
 #include "tools/explain/logged_run.hpp"
 #include "tools/explain/selection.hpp"
 #include "tools/run/crash_guard.hpp"
-#include "tools/run/stop_options.hpp"
+#include "tools/run/machine_options.hpp"
 #include "tools/trace/begins_step.hpp"
 #include "tools/trace/text.hpp"
 

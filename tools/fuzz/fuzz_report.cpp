@@ -19,7 +19,6 @@
 #include "tools/fuzz/tried_syscalls_report.hpp"
 #include "tools/report/failure.hpp"
 #include "tools/report/json_document.hpp"
-#include "tools/report/json_version.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/snapshot_report.hpp"
 #include "tools/system/system_under_test.hpp"

@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "tools/cli.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/run/load.hpp"
 
 namespace faultline::tools {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "tools/command_line/options.hpp"
+#include "tools/command_line/usage.hpp"
 
 namespace faultline::tools {
 

@@ -3,7 +3,7 @@
 #include <optional>
 #include <string>
 
-#include "tools/command_line/options.hpp"
+#include "tools/command_line/usage.hpp"
 
 namespace faultline::tools {
 

@@ -2,8 +2,8 @@
 
 #include <filesystem>
 
+#include "tools/load/files.hpp"
 #include "tools/load/read_text.hpp"
-#include "tools/run/load.hpp"
 
 namespace faultline::tools {
 namespace {

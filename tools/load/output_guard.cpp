@@ -7,10 +7,9 @@
 
 #include "sim/core/output_file.hpp"
 #include "tools/load/file_kind.hpp"
+#include "tools/load/files.hpp"
 #include "tools/load/output_lock.hpp"
 #include "tools/load/recording_files.hpp"
-#include "tools/load/scenario_inputs.hpp"
-#include "tools/run/load.hpp"
 
 namespace faultline::tools {
 namespace {
@@ -145,11 +144,6 @@ void resume_output(const std::string& file) {
     if (output.path == file) output.is_resumed = true;
 }
 
-void note_scenarios(const std::vector<std::string>& files, const std::vector<std::string>& sets) {
-  if (!guarded_files || guarded_files->outputs.empty()) return;
-  for (const std::string& file : files) note_inputs_of_scenario(file, sets);
-}
-
 std::optional<std::string> why_not_replaceable(const std::string& file) {
   if (!guarded_files) return {};
   for (const GuardedOutput& output : guarded_files->outputs)
@@ -161,5 +155,7 @@ bool is_output(const std::string& file) {
   return guarded_files &&
          std::ranges::any_of(guarded_files->outputs, [&](const GuardedOutput& output) { return output.is(file); });
 }
+
+bool has_outputs() { return guarded_files && !guarded_files->outputs.empty(); }
 
 }  // namespace faultline::tools

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/command_line/options.hpp"
+#include "tools/command_line/usage.hpp"
 
 namespace faultline::tools {
 
@@ -27,10 +27,6 @@ class OutputGuard {
 /// The command reads this file, or will. "-" is the standard input. Throws Misuse if it is an output, by any name.
 void note_input(const std::string& file);
 
-/// The command will load these scenarios one after the other. Notes them and the files that they name, before the first
-/// one is run.
-void note_scenarios(const std::vector<std::string>& files, const std::vector<std::string>& sets);
-
 /// Sets the output of an option, if the command chooses its name or its kind. Call it before the command reads files.
 /// Throws as the guard does.
 void note_output(const NamedFile&);
@@ -43,5 +39,7 @@ std::optional<std::string> why_not_replaceable(const std::string& file);
 
 /// Is the file an output of the command, by any name?
 bool is_output(const std::string& file);
+
+bool has_outputs();
 
 }  // namespace faultline::tools

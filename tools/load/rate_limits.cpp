@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <map>
 
+#include "check/expected.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/units.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/scenario/link_rules.hpp"
 #include "tools/command_line/console.hpp"
-#include "tools/load/saved_failure.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -1,6 +1,6 @@
 #include "tools/load/read_text.hpp"
 
-#include "tools/run/load.hpp"
+#include "tools/load/files.hpp"
 
 namespace faultline::tools {
 

@@ -33,4 +33,9 @@ void note_inputs_of_scenario(const std::string& file, const std::vector<std::str
   }
 }
 
+void note_scenarios(const std::vector<std::string>& files, const std::vector<std::string>& sets) {
+  if (!has_outputs()) return;
+  for (const std::string& file : files) note_inputs_of_scenario(file, sets);
+}
+
 }  // namespace faultline::tools

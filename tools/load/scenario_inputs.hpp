@@ -11,4 +11,8 @@ namespace faultline::tools {
 /// algorithm or checker. It ignores the problems of the file, because load() reports them.
 void note_inputs_of_scenario(const std::string& file, const std::vector<std::string>& sets);
 
+/// The command will load these scenarios one after the other. Notes them and the files that they name, before the first
+/// one is run.
+void note_scenarios(const std::vector<std::string>& files, const std::vector<std::string>& sets);
+
 }  // namespace faultline::tools

@@ -1,4 +1,4 @@
-// The functions of load.hpp that are about writing.
+// The functions of files.hpp that are about writing.
 #include <unistd.h>
 
 #include <cerrno>
@@ -6,8 +6,8 @@
 #include <filesystem>
 
 #include "sim/core/output_file.hpp"
+#include "tools/load/files.hpp"
 #include "tools/load/output_guard.hpp"
-#include "tools/run/load.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -1,7 +1,7 @@
 #include "tools/load/write_or_complain.hpp"
 
 #include "tools/command_line/problems.hpp"
-#include "tools/run/load.hpp"
+#include "tools/load/files.hpp"
 
 namespace faultline::tools {
 

@@ -21,11 +21,11 @@
 #include "protocols/catalog.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
-#include "tools/cli.hpp"
 #include "tools/command/sweep.hpp"
 #include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/command_line/time_limit.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/load/output_guard.hpp"
 #include "tools/mpi/fuzz.hpp"
 #include "tools/mpi/run.hpp"
@@ -33,7 +33,6 @@
 #include "tools/mpi/spread.hpp"
 #include "tools/nodes/programs.hpp"
 #include "tools/trace/text.hpp"
-#include "tools/version_text.hpp"
 
 namespace faultline::tools {
 namespace {

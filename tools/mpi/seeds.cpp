@@ -2,6 +2,7 @@
 
 #include "tools/command/run.hpp"
 #include "tools/load/output_guard.hpp"
+#include "tools/load/scenario_inputs.hpp"
 #include "tools/run/scenario_files.hpp"
 
 namespace faultline::tools {

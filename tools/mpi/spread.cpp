@@ -9,9 +9,9 @@
 
 #include "mpi_backend/rank_worker_pool.hpp"
 #include "nodes/wasm/loaded_programs.hpp"
-#include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/mpi/sibling.hpp"
 
 namespace faultline::tools {

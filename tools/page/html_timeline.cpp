@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "check/checks_of_clients.hpp"
+#include "check/default_checks.hpp"
 #include "tools/page/elections.hpp"
 #include "tools/page/story_lines.hpp"
 #include "tools/trace/text.hpp"

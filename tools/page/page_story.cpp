@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "check/checks_of_clients.hpp"
+#include "check/default_checks.hpp"
 #include "tools/command_line/console.hpp"
 #include "tools/explain/hit_calls.hpp"
 #include "tools/page/elections.hpp"

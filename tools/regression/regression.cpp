@@ -7,7 +7,7 @@
 #include "check/progress.hpp"
 #include "check/signature.hpp"
 #include "sim/core/words.hpp"
-#include "tools/cli.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/regression/saved_findings.hpp"
 
 namespace faultline::tools {

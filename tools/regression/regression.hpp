@@ -2,7 +2,7 @@
 #pragma once
 #include <string>
 
-#include "tools/load/saved_failure.hpp"
+#include "check/expected.hpp"
 #include "tools/run/run_scenario.hpp"
 
 namespace faultline::tools {

@@ -14,7 +14,6 @@
 #include "sim/scenario/write.hpp"
 #include "tools/explain/failure.hpp"
 #include "tools/report/json_document.hpp"
-#include "tools/report/json_version.hpp"
 #include "tools/report/report.hpp"
 #include "tools/report/step_words.hpp"
 #include "tools/trace/text.hpp"

@@ -5,7 +5,7 @@
 #include "check/expected.hpp"
 #include "check/history/verdict/verdict_text.hpp"
 #include "tools/command_line/console.hpp"
-#include "tools/report/json_version.hpp"
+#include "tools/report/json_document.hpp"
 
 namespace faultline::tools {
 

@@ -10,4 +10,8 @@ inline std::string json_document(const nlohmann::ordered_json& json, int indent 
   return json.dump(indent, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
+/// The key "version" of each printed object. If a command prints a list, each element has the key. A new key needs no
+/// new version (docs/reference/compatibility.md).
+inline constexpr int json_output_version = 1;
+
 }  // namespace faultline::tools

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli.hpp"
+#include "tools/command_line/usage.hpp"
 
 namespace faultline::tools {
 

@@ -1,7 +1,6 @@
 #include "tools/report/no_verdict.hpp"
 
 #include "tools/report/json_document.hpp"
-#include "tools/report/json_version.hpp"
 
 namespace faultline::tools {
 

@@ -4,7 +4,6 @@
 #include "sim/fault/fault.hpp"
 #include "sim/scenario/write.hpp"
 #include "tools/report/json_document.hpp"
-#include "tools/report/json_version.hpp"
 #include "tools/report/measurements.hpp"
 #include "tools/report/report.hpp"
 #include "tools/system/system_under_test.hpp"

@@ -8,7 +8,7 @@
 #include "sim/scenario/write.hpp"
 #include "tools/command_line/measured_text.hpp"
 #include "tools/report/gaps.hpp"
-#include "tools/report/json_version.hpp"
+#include "tools/report/json_document.hpp"
 #include "tools/report/report.hpp"
 #include "tools/run/seed_runs.hpp"
 #include "tools/system/system_under_test.hpp"

@@ -5,7 +5,6 @@
 #include <filesystem>
 
 #include "tools/report/json_document.hpp"
-#include "tools/report/json_version.hpp"
 #include "tools/report/sweep_values.hpp"
 #include "tools/system/system_under_test.hpp"
 

@@ -8,7 +8,6 @@
 #include "check/measure/waits.hpp"
 #include "sim/core/words.hpp"
 #include "sim/engine/workload.hpp"
-#include "sim/process/runs_program.hpp"
 #include "sim/scenario/deploy.hpp"
 #include "tools/command_line/measured_text.hpp"
 
@@ -209,7 +208,7 @@ std::vector<std::string> find_costly_defaults(const Scenario& scenario, const De
   for (const auto& stack : deployment.stacks()) {
     for (const auto& [name, layer] : stack->layers()) {
       // A program is too slow for further runs, and a native one may have effects outside of them.
-      if (runs_program(*layer.algorithm)) return {};
+      if (layer.algorithm->runs_program) return {};
       by_algorithm.emplace(name, unset_parameters(layer));
     }
   }

@@ -7,10 +7,10 @@
 #include "check/checker_error.hpp"
 #include "faults/target.hpp"
 #include "faults/workers/rehearsal.hpp"
-#include "tools/cli.hpp"
 #include "tools/command_line/interrupt.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/command_line/standby.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools {

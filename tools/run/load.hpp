@@ -1,15 +1,14 @@
 // load.hpp: reads a scenario file, applies --set, and checks the names in it.
 #pragma once
 #include <memory>
-#include <optional>
 #include <string>
-#include <string_view>
 #include <variant>
 #include <vector>
 
 #include "sim/process/deployment.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "tools/load/files.hpp"
 
 namespace faultline::tools {
 
@@ -26,18 +25,5 @@ std::variant<Loaded, std::vector<Problem>> load(const std::string& file, const s
 /// The same for a text that has been read.
 std::variant<Loaded, std::vector<Problem>> load_text(std::string text, const std::string& file,
                                                      const std::vector<std::string>& sets = {});
-
-/// Returns the bytes of the file, or why it cannot be read.
-std::variant<std::string, Problem> read_file(const std::string& file);
-/// Says why the file cannot be written, before there is anything to write. Reasons are: it is one of the files that are
-/// read, or a folder, or its folder does not exist or is read-only. Returns nothing if there is no problem, or if the
-/// name is empty.
-std::optional<std::string> why_not_writable(const std::string& file, const std::vector<std::string>& read = {});
-/// The same for a folder, which need not exist yet.
-std::optional<std::string> why_not_writable_folder(const std::string& folder);
-/// Writes the file. Returns a sentence if that fails.
-std::optional<std::string> write_file(const std::string& file, std::string_view bytes);
-/// The name of the file in messages: "<stdin>" for "-".
-std::string file_name(const std::string& file);
 
 }  // namespace faultline::tools

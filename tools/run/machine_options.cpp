@@ -6,7 +6,6 @@
 #include "sim/core/json.hpp"
 #include "sim/core/words.hpp"
 #include "tools/load/output_guard.hpp"
-#include "tools/run/stop_options.hpp"
 #include "tools/system/system_under_test.hpp"
 #include "tools/trace/text.hpp"
 

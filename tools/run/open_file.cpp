@@ -1,4 +1,4 @@
-// Opens and reads the files that a command names. load.hpp declares the functions.
+// Opens and reads the files that a command names. files.hpp declares the functions.
 #include <sys/stat.h>
 
 #include <cerrno>
@@ -7,8 +7,8 @@
 #include <iostream>
 
 #include "sim/core/confinement.hpp"
+#include "tools/load/files.hpp"
 #include "tools/load/output_guard.hpp"
-#include "tools/run/load.hpp"
 
 namespace faultline::tools {
 namespace {

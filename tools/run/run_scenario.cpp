@@ -4,14 +4,14 @@
 #include <chrono>
 
 #include "check/downgrades.hpp"
+#include "check/judged_run.hpp"
 #include "check/machine_history.hpp"
 #include "check/measure/machine_operations.hpp"
 #include "check/measure/recorder.hpp"
 #include "check/missed_plan.hpp"
-#include "check/stopped_run.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
 #include "sim/fault/fault.hpp"
-#include "tools/cli.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/load/machine_inputs.hpp"
 #include "tools/run/costly_defaults.hpp"
 #include "tools/system/system_under_test.hpp"

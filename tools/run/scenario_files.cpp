@@ -5,8 +5,8 @@
 #include <filesystem>
 
 #include "sim/scenario/json_text.hpp"
-#include "tools/command_line/options.hpp"
 #include "tools/command_line/problems.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/load/read_text.hpp"
 
 namespace faultline::tools {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "tools/command_line/console.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/run/run_scenario.hpp"
 #include "tools/run/seed_latencies.hpp"
 
@@ -64,5 +65,13 @@ using CommandForSeed = std::function<std::string(std::uint64_t seed)>;
 void print_seed_runs(const Loaded&, const SeedRuns&, const CommandForSeed&, bool quiet, const Console&);
 std::string seed_runs_json(const Loaded&, const SeedRuns&, const CommandForSeed&);
 int exit_code(const SeedRuns&);
+
+/// The result of running many seeds in workers that may crash.
+struct GuardedSeedRuns {
+  SeedRuns runs;
+  /// What guarded() has reported in a worker: a crash that no run shows, or that no handler has caused.
+  std::string trouble{};
+  int code = as_expected;  ///< for this trouble; with own_failure, `runs` is incomplete
+};
 
 }  // namespace faultline::tools

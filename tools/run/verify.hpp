@@ -6,7 +6,7 @@
 
 #include "sim/engine/simulator.hpp"
 #include "tools/run/load.hpp"
-#include "tools/system/call_divergence.hpp"
+#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 

@@ -7,10 +7,10 @@
 #include "faults/process/task_error.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/lack_of_memory.hpp"
-#include "tools/cli.hpp"
 #include "tools/command_line/command_line.hpp"
 #include "tools/command_line/problems.hpp"
 #include "tools/command_line/standby.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/system/modules.hpp"
 #include "tools/trace/text.hpp"
 

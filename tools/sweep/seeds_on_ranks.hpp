@@ -2,8 +2,7 @@
 //
 // A task is a range of seeds, and its answer is their sum. So rank 0 has little to do even if runs are short.
 #pragma once
-#include "tools/cli.hpp"
-#include "tools/run/guarded_seed_runs.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/run/seed_runs.hpp"
 #include "tools/sweep/ranks.hpp"
 

@@ -8,7 +8,7 @@
 
 #include "sim/core/safe_text.hpp"
 #include "sim/core/units.hpp"
-#include "tools/command_line/options.hpp"
+#include "tools/command_line/usage.hpp"
 #include "tools/run/values.hpp"
 
 namespace faultline::tools {

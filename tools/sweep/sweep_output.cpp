@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "sim/core/output_file.hpp"
-#include "tools/command_line/options.hpp"
+#include "tools/command_line/usage.hpp"
 
 namespace faultline::tools {
 

@@ -12,13 +12,12 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/types.hpp"
 #include "sim/engine/facts.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/process/deployment.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "tools/system/call_divergence.hpp"
-#include "tools/system/changed_inputs.hpp"
 #include "tools/system/longest_queue.hpp"
 #include "tools/system/machine_state.hpp"
 
@@ -67,6 +66,17 @@ class RunProbe : public Sink, public Observer {
   virtual std::optional<LongestQueue> longest_queue() const { return {}; }
 };
 
+/// The first syscall in which two runs differ.
+struct CallDivergence {
+  std::string machine{};
+  std::uint64_t number = 0;                  ///< of the call on this machine, from 1
+  Time at{};                                 ///< on the clock of the machine
+  std::string a{}, b{};                      ///< the call in each run, in words
+  std::string what{};                        ///< such as "the result differs"
+  std::vector<std::string> before{};         ///< the last calls that were the same
+  std::vector<std::string> changed_files{};  ///< of the host, which programs have read, and which changed meanwhile
+};
+
 /// Finds the differences between two runs that their records do not show, or show only later.
 class StepComparison {
  public:
@@ -86,6 +96,13 @@ class RunOutputs {
   virtual ~RunOutputs() = default;
   /// A sentence for each output that could not be written.
   virtual std::vector<std::string> problems() const { return {}; }
+};
+
+/// The changes since a failure was saved that could have fixed its bug.
+struct ChangedInputs {
+  bool configuration = false;
+  std::vector<std::string> files{}, variables{};
+  bool empty() const { return !configuration && files.empty() && variables.empty(); }
 };
 
 class SystemUnderTest {

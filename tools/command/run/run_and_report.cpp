@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "check/excuses.hpp"
+#include "check/expected.hpp"
 #include "check/mark_findings.hpp"
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
@@ -18,7 +19,6 @@
 #include "tools/command_line/standby.hpp"
 #include "tools/load/checker_guard.hpp"
 #include "tools/load/output_guard.hpp"
-#include "tools/load/saved_failure.hpp"
 #include "tools/load/scenario_warnings.hpp"
 #include "tools/load/write_or_complain.hpp"
 #include "tools/report/divergence_report.hpp"
@@ -31,10 +31,9 @@
 #include "tools/report/run_tables.hpp"
 #include "tools/run/crash_guard.hpp"
 #include "tools/run/extension_results.hpp"
-#include "tools/run/guarded_seed_runs.hpp"
 #include "tools/run/log.hpp"
+#include "tools/run/machine_options.hpp"
 #include "tools/run/seed_runs.hpp"
-#include "tools/run/stop_options.hpp"
 #include "tools/run/trace_output.hpp"
 #include "tools/run/verify.hpp"
 #include "tools/system/modules.hpp"

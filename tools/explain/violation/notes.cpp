@@ -2,9 +2,7 @@
 
 #include <algorithm>
 
-#include "tools/explain/explainer.hpp"
 #include "tools/explain/violation/inquiry.hpp"
-#include "tools/explain/violation/message_notes.hpp"
 #include "tools/trace/text.hpp"
 
 namespace faultline::tools::violation {
@@ -48,10 +46,6 @@ std::vector<Note> Notes::in_order() const {
 }
 
 std::string Inquiry::name(ProcessId p) const { return process_in_words(run.scenario.processes, p); }
-
-Notes find_notes(const ViolatedRun& run, const Finding& violated) {
-  return explain::explainer_of(system_of(run.scenario)).find_notes(run, violated);
-}
 
 Notes find_notes_in_messages(const ViolatedRun& run, const Finding& violated) {
   const std::size_t size = run.past.events.size();

@@ -33,7 +33,7 @@ struct ViolatedRun {
   std::function<std::string(Time)> time_text;  ///< writes a time inside a sentence
 };
 
-/// Returns no notes for a run of machines, or for a violation that has no place in the trace.
-Notes find_notes(const ViolatedRun&, const Finding& violated);
+/// For a system whose messages can be decoded. Returns no notes for a violation that has no place in the trace.
+Notes find_notes_in_messages(const ViolatedRun&, const Finding& violated);
 
 }  // namespace faultline::tools::violation
