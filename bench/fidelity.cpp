@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <set>
 
-#include "sim/engine/trace_file.hpp"
+#include "sim/trace/trace_file.hpp"
 
 namespace faultline::bench {
 namespace {

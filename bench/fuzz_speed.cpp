@@ -9,10 +9,10 @@
 #include <string>
 
 #include "check/check.hpp"
-#include "faults/trial.hpp"
-#include "faults/workers.hpp"
+#include "faults/process/workers.hpp"
+#include "faults/workers/trial.hpp"
 #include "protocols/catalog.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 using namespace faultline;
 using namespace std::chrono_literals;

@@ -3,9 +3,9 @@
 #include <cstdio>
 #include <ctime>
 
-#include "check/history/formats.hpp"
-#include "check/history/linearizable.hpp"
+#include "check/history/linearizability/linearizable.hpp"
 #include "check/history/models.hpp"
+#include "check/history/read/formats.hpp"
 #include "tests/support/folder.hpp"
 
 namespace history = faultline::history;

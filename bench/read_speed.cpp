@@ -2,7 +2,7 @@
 #include <cstdio>
 #include <ctime>
 
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 #include "tests/scenario/hostile_files.hpp"
 
 int main() {

@@ -72,8 +72,8 @@ struct Finding {
   /// The RunFacts::missing_features that preceded the violation, the latest first.
   std::vector<MissingFeature> preceded_by{};
   std::vector<LaterViolation> later{};  ///< with other causes than `violation`
-  bool is_premature = false;            ///< it is inconclusive because the run finished early (check/premature.hpp)
-  std::string cause{};                  ///< tells inconclusive findings with the same check and reason apart
+  bool is_premature = false;  ///< it is inconclusive because the run finished early (check/machines/premature.hpp)
+  std::string cause{};        ///< tells inconclusive findings with the same check and reason apart
   /// What `text` adds to the sentence of `violation`. Nothing if `text` is about something else.
   std::optional<std::string> remarks{};
 

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "check/goals.hpp"
-#include "check/history/explain.hpp"
-#include "check/history/linearizable.hpp"
+#include "check/history/linearizability/explain.hpp"
+#include "check/history/linearizability/linearizable.hpp"
 #include "check/history/models.hpp"
 #include "check/history/workloads/workloads.hpp"
 #include "sim/core/words.hpp"

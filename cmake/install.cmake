@@ -52,18 +52,18 @@ install(FILES README.md CHANGELOG.md CONTRIBUTING.md DESTINATION ${CMAKE_INSTALL
 install(DIRECTORY docs scenarios specs DESTINATION ${CMAKE_INSTALL_DATADIR}/faultline)
 install(DIRECTORY examples USE_SOURCE_PERMISSIONS DESTINATION ${CMAKE_INSTALL_DATADIR}/faultline)
 install(FILES ${PROJECT_BINARY_DIR}/faultline.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
-install(FILES tools/command_line/completion/faultline.bash RENAME faultline
+install(FILES cli/command_line/completion/faultline.bash RENAME faultline
   DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
-install(FILES tools/command_line/completion/faultline.fish
+install(FILES cli/command_line/completion/faultline.fish
   DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 if(TARGET faultline-mpi)  # bash and fish load a script by the name of the command
-  install(FILES tools/command_line/completion/faultline.bash RENAME faultline-mpi COMPONENT mpi
+  install(FILES cli/command_line/completion/faultline.bash RENAME faultline-mpi COMPONENT mpi
     DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
-  install(FILES tools/command_line/completion/faultline.fish RENAME faultline-mpi.fish COMPONENT mpi
+  install(FILES cli/command_line/completion/faultline.fish RENAME faultline-mpi.fish COMPONENT mpi
     DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 endif()
 foreach(folder site-functions vendor-completions)  # Debian's zsh reads the first one in /usr/local, the other in /usr
-  install(FILES tools/command_line/completion/_faultline DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/${folder})
+  install(FILES cli/command_line/completion/_faultline DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/${folder})
 endforeach()
 
 set(CPACK_GENERATOR DEB)

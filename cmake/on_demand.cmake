@@ -1,10 +1,10 @@
 # In a clone, tools/faultline compiles only what its commands have needed so far.
 #
-# Each line of needs.txt in the build directory is one request of the program (tools/on_demand/on_demand.hpp), and adds
+# Each line of needs.txt in the build directory is one request of the program (cli/on_demand/on_demand.hpp), and adds
 # a batch of sources. Unity groups never span batches, so a later request recompiles nothing. A line contains:
 #
 #   core         sim/, and the command `run`
-#   a directory  tools (with check, faults, explore and nodes), machines (with kernel), or protocols (with the checkers)
+#   a directory  cli (with all other libraries), machines (with kernel), or protocols (with the checkers)
 #   a name       the algorithm of that name, each file that registers a checker for it, and what all checkers share
 #
 # An algorithm adds to its request the names of its ports, and the default algorithms of the ports that it uses, unless
@@ -56,7 +56,7 @@ foreach(header IN LISTS port_headers)
 endforeach()
 
 # Sorts the sources into algorithms, checkers, implementations of a header, and the rest of each directory.
-sources_below(library_sources protocols check faults explore nodes tools)
+sources_below(library_sources protocols check faults explore nodes run explain cli)
 sources_below(machine_sources kernel machines)
 sources_below(checker_sources check/checkers)
 sources_below(protocol_sources protocols)
@@ -79,7 +79,7 @@ foreach(source IN LISTS library_sources)
     if(NOT text MATCHES know_checker)
       list(APPEND shared_by_checkers ${source})
     endif()
-  elseif(EXISTS ${header} OR source MATCHES "/tools/(command/[a-z_]*|module|.*/main).cpp$")
+  elseif(EXISTS ${header} OR source MATCHES "/cli/(.*/command|module|.*main).cpp$")
     # Only its own header or a request brings it.
   elseif(first_include MATCHES "\"(.*)\"\n\n")
     set(header ${top}/${CMAKE_MATCH_1})
@@ -142,8 +142,8 @@ function(add_request)
     endif()
     list(APPEND needs ${need})
     if(need STREQUAL core)
-      set(roots ${top}/tools/simulator/main.cpp ${top}/tools/command/run.cpp ${top}/tools/on_demand/on_demand.cpp)
-    elseif(need STREQUAL tools)
+      set(roots ${top}/cli/simulator/main.cpp ${top}/cli/run/command.cpp ${top}/cli/on_demand/on_demand.cpp)
+    elseif(need STREQUAL cli)
       set(roots ${library_sources})
       list(REMOVE_ITEM roots ${protocol_sources} ${checker_sources})
     elseif(need STREQUAL machines)
@@ -197,7 +197,7 @@ foreach(request IN LISTS requests)
   add_request(${request})
 endforeach()
 
-foreach(need tools machines protocols)
+foreach(need cli machines protocols)
   if(NOT need IN_LIST FAULTLINE_BUILT_NEEDS)
     set(FAULTLINE_PARTIAL ON)
   endif()

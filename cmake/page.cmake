@@ -1,7 +1,7 @@
-# faultline_page(target): embeds the page that shows a run (tools/page). Its modules become one script, because a page
+# faultline_page(target): embeds the page that shows a run (explain/html). Its modules become one script, because a page
 # that is opened from a disk may not import files. The page allows only the script with this hash.
 function(faultline_page target)
-  set(folder ${PROJECT_SOURCE_DIR}/tools/page/web)
+  set(folder ${PROJECT_SOURCE_DIR}/explain/html/web)
   set(script "\n")
   foreach(module lists words make draw machine_marks data
       colours latency rows row_names families lanes clients overview messages flags pointer diagram legend
@@ -16,6 +16,6 @@ function(faultline_page target)
   string(SHA256 hash "${script}")
   faultline_embed_text(${target} page_script "${script}")
   faultline_embed_text(${target} page_script_sha256 "${hash}")
-  faultline_embed(${target} tools/page/web/page.css page_style)
-  faultline_embed(${target} tools/page/web/page.html page_template)
+  faultline_embed(${target} explain/html/web/page.css page_style)
+  faultline_embed(${target} explain/html/web/page.html page_template)
 endfunction()

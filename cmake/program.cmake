@@ -54,7 +54,7 @@ function(faultline_link_quickly target)
 endfunction()
 
 # faultline_name_sibling(RANKS SIMULATOR): tells the program RANKS which SIMULATOR the same build has made, so that each
-# of them can go on with a sweep of the other one (tools/mpi/sibling.hpp).
+# of them can go on with a sweep of the other one (cli/mpi/sibling.hpp).
 function(faultline_name_sibling ranks simulator)
   target_link_options(${simulator} PRIVATE LINKER:--build-id=sha1)
   set(source ${CMAKE_CURRENT_BINARY_DIR}/${ranks}-sibling.cpp)

@@ -2,7 +2,7 @@
 
 #include "sim/engine/simulator.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline {
 namespace {

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "sim/engine/links.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline {
 namespace {

@@ -2,10 +2,10 @@
 
 #include <filesystem>
 
-#include "check/expected.hpp"
-#include "check/judge.hpp"
-#include "check/judged_run.hpp"
-#include "check/mark_findings.hpp"
+#include "check/judge/expected.hpp"
+#include "check/judge/judge.hpp"
+#include "check/judge/judged_run.hpp"
+#include "check/judge/mark_findings.hpp"
 #include "explore/adversary.hpp"
 #include "explore/counterexample.hpp"
 #include "explore/coverage.hpp"
@@ -15,7 +15,7 @@
 #include "explore/system_states.hpp"
 #include "sim/core/words.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline {
 namespace {

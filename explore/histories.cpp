@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "check/judge.hpp"
-#include "check/mark_findings.hpp"
-#include "check/progress.hpp"
+#include "check/judge/judge.hpp"
+#include "check/judge/mark_findings.hpp"
+#include "check/judge/progress.hpp"
 #include "sim/process/invariants.hpp"
 
 namespace faultline {

@@ -83,7 +83,7 @@ class Histories {
   /// The property that the history breaks if nothing more will ever happen, or null.
   const Finding* broken_at_end(std::uint32_t history, End);
 
-  /// Do clients make requests, and does the service make no progress (check/progress.hpp) in any history?
+  /// Do clients make requests, and does the service make no progress (check/judge/progress.hpp) in any history?
   bool is_never_served() const;
   /// The properties that a checker could not decide at the end of some run, each with the first reason.
   std::map<std::string, std::string> find_undecided() const;

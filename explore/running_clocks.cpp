@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "check/judged_run.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "check/judge/judged_run.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <system_error>
 
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "explore/step_choices.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/engine/lies.hpp"

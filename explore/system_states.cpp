@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "sim/fault/fault.hpp"
 
 namespace faultline {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "faults/fault_model.hpp"
 
 namespace faultline {

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "check/assumptions.hpp"
-#include "check/expected.hpp"
-#include "check/judged_run.hpp"
+#include "check/judge/expected.hpp"
+#include "check/judge/judged_run.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline {
 namespace {

@@ -6,7 +6,7 @@
 #include <set>
 #include <string_view>
 
-#include "faults/workers.hpp"
+#include "faults/process/workers.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {

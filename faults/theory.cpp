@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "check/broken_properties.hpp"
-#include "check/judge.hpp"
+#include "check/judge/broken_properties.hpp"
+#include "check/judge/judge.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace faultline {

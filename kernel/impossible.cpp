@@ -3,8 +3,8 @@
 #include <stdexcept>
 
 #include "kernel/machine.hpp"
-#include "sim/core/function_coverage.hpp"
-#include "sim/core/stack_event.hpp"
+#include "sim/machines/function_coverage.hpp"
+#include "sim/machines/stack_event.hpp"
 
 namespace faultline::nodes {
 namespace {

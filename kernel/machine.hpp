@@ -15,10 +15,10 @@
 #include <vector>
 
 #include "kernel/net/open_port.hpp"
-#include "sim/core/fork_result.hpp"
-#include "sim/core/packet.hpp"
 #include "sim/core/random.hpp"
 #include "sim/core/types.hpp"
+#include "sim/machines/fork_result.hpp"
+#include "sim/machines/packet.hpp"
 #include "sim/scenario/machine_options.hpp"
 
 namespace faultline {
@@ -69,7 +69,8 @@ struct MachineSetup {
   /// By program name, up to four code addresses at which a thread yields, for busy loops that make no syscall.
   std::map<std::string, std::vector<std::uint64_t>> preemption_points{};
   std::string root = "/";  ///< the host directory that is the root file system
-  std::string here{};      ///< a host directory that programs also see at a fixed path (sim/scenario/project_paths.hpp)
+  std::string
+      here{};  ///< a host directory that programs also see at a fixed path (sim/scenario/machines/project_paths.hpp)
   std::vector<std::string> search_path{};  ///< the machine's directories that `default_search_path` searches first
   std::string snapshot{};                  ///< if set, all host paths above are resolved inside this directory
   /// The budget of single steps and breakpoint hits for stalls between syscalls. 0: threads stall only at syscalls.

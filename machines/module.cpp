@@ -1,19 +1,19 @@
 // The module `machines`: registers all that Linux binaries need, so that no other directory has to name it.
+#include "cli/describe/reference_pages.hpp"
 #include "machines/catalog.hpp"
 #include "machines/compose/compose.hpp"
 #include "machines/compose/references.hpp"
 #include "machines/host/host_facts.hpp"
 #include "machines/host/machine_programs.hpp"
-#include "machines/mpi/stdin_trial.hpp"
 #include "machines/report/export_history.hpp"
 #include "machines/report/export_pcap.hpp"
 #include "machines/report/machines_report.hpp"
+#include "machines/run/stdin_trial.hpp"
 #include "machines/search/targets.hpp"
 #include "machines/systems.hpp"
-#include "sim/scenario/project_paths.hpp"
-#include "sim/scenario/shell_variables.hpp"
-#include "tools/report/reference_pages.hpp"
-#include "tools/system/modules.hpp"
+#include "run/system/modules.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
+#include "sim/scenario/machines/shell_variables.hpp"
 
 namespace faultline::tools {
 

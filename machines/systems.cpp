@@ -2,6 +2,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/sweep/sweep_values.hpp"
+#include "explain/timeline/explainer.hpp"
+#include "explain/timeline/run_timeline.hpp"
 #include "faults/shrinking/scenario_parts.hpp"
 #include "kernel/machine.hpp"
 #include "machines/host/changed_inputs.hpp"
@@ -19,16 +22,13 @@
 #include "machines/run/call_comparison.hpp"
 #include "machines/run/machine_outputs.hpp"
 #include "machines/run/suite_rehearsal.hpp"
-#include "sim/core/function_coverage.hpp"
+#include "run/load/history_names.hpp"
+#include "run/load/machine_folders.hpp"
+#include "run/nodes/maelstrom_system.hpp"
+#include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
-#include "sim/scenario/machines.hpp"
-#include "tools/explain/explainer.hpp"
-#include "tools/explain/run_timeline.hpp"
-#include "tools/load/history_names.hpp"
-#include "tools/load/machine_folders.hpp"
-#include "tools/nodes/maelstrom_system.hpp"
-#include "tools/report/sweep_values.hpp"
-#include "tools/trace/text.hpp"
+#include "sim/machines/function_coverage.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline::tools {
 namespace {

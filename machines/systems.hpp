@@ -3,7 +3,7 @@
 #include <memory>
 #include <vector>
 
-#include "tools/system/system_under_test.hpp"
+#include "run/system/system_under_test.hpp"
 
 namespace faultline::tools {
 

@@ -1,7 +1,7 @@
 // messages.hpp: the messages that the ranks of a real run send to each other.
 #pragma once
 #include "sim/engine/environment.hpp"
-#include "sim/engine/record.hpp"
+#include "sim/trace/record.hpp"
 
 namespace faultline::mpi {
 

@@ -10,7 +10,7 @@
 
 #include "mpi_backend/hosted_process.hpp"
 #include "sim/core/output_file.hpp"
-#include "sim/engine/names.hpp"
+#include "sim/trace/names.hpp"
 
 namespace faultline::mpi {
 using namespace std::chrono_literals;

@@ -1,7 +1,7 @@
 // A rank can follow the order of events of a simulated run, instead of the order that real time produces.
 #include <algorithm>
 
-#include "faults/trial.hpp"
+#include "faults/workers/trial.hpp"
 #include "mpi_backend/hosted_process.hpp"
 #include "sim/recording/scheduled.hpp"
 

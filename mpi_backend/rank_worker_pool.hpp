@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "faults/process/task_error.hpp"
-#include "faults/workers.hpp"
+#include "faults/process/workers.hpp"
 #include "mpi_backend/transport.hpp"
 
 namespace faultline::mpi {

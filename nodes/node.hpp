@@ -22,7 +22,7 @@
 //
 // A remote client is the same struct without a program (catalog.cpp). It sends its lines to its node.
 #pragma once
-#include "check/commands.hpp"
+#include "check/shared/commands.hpp"
 #include "nodes/node_clients.hpp"
 #include "nodes/node_program.hpp"
 #include "nodes/ports.hpp"

@@ -3,7 +3,7 @@
 // Its messages are lines of its standard input and output, as those of a WebAssembly program are. The machine has a
 // disk, and reaches no other machine.
 #pragma once
-#include "nodes/wasm/running_program.hpp"
+#include "nodes/running_program.hpp"
 #include "sim/process/context.hpp"
 
 namespace faultline {

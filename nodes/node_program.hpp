@@ -4,7 +4,7 @@
 #include <set>
 
 #include "nodes/json_line.hpp"
-#include "nodes/wasm/running_program.hpp"
+#include "nodes/running_program.hpp"
 #include "sim/process/context.hpp"
 
 namespace faultline {

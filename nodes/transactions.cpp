@@ -2,7 +2,7 @@
 // workloads txn-rw-register and txn-list-append), and its checker.
 //
 // Model: the program defines it. Guarantees: the program must give the level that the parameter `isolation` names.
-#include "check/history/transactions.hpp"
+#include "check/history/isolation/transactions.hpp"
 #include "check/goals.hpp"
 #include "check/history/models.hpp"
 #include "nodes/answers.hpp"

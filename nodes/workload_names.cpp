@@ -1,10 +1,10 @@
 // This file is linked into faultline_sim, because a program may read and write scenarios without knowing any algorithm.
 #include <algorithm>
 
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
+#include "sim/scenario/machines/machines.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
 
 namespace faultline {
 namespace {

@@ -5,7 +5,7 @@
 #include <set>
 #include <variant>
 
-#include "check/client_requests.hpp"
+#include "check/shared/client_requests.hpp"
 #include "protocols/commit/bank.hpp"
 
 namespace faultline {

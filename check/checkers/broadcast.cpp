@@ -8,11 +8,11 @@
 // delivered (forgetful.hpp); with TO or UTO, only as long as they have delivered in the same order.
 #include <algorithm>
 
-#include "check/broadcast_table.hpp"
-#include "check/delivery_orders.hpp"
 #include "check/forgetful.hpp"
 #include "check/goals.hpp"
-#include "check/group_views.hpp"
+#include "check/shared/broadcast_table.hpp"
+#include "check/shared/delivery_orders.hpp"
+#include "check/shared/group_views.hpp"
 #include "protocols/broadcast/ports.hpp"
 #include "protocols/byzantine/variant_ports.hpp"
 #include "protocols/gossip/ports.hpp"

@@ -7,7 +7,7 @@
 // These pairs are counted during the run, so that old events can be forgotten. If one of them may be wrong, all pairs
 // are compared at the end, which needs all events.
 #include "check/goals.hpp"
-#include "check/stamped_events.hpp"
+#include "check/shared/stamped_events.hpp"
 
 namespace faultline {
 namespace {

@@ -7,7 +7,7 @@
 // other runs such an ABORT violates nothing. But it is no progress if it came before any time-out, or if nothing failed
 // and no vote was late.
 #include "check/goals.hpp"
-#include "check/progress.hpp"
+#include "check/judge/progress.hpp"
 #include "protocols/commit/coordinated_attack.hpp"
 #include "protocols/commit/ports.hpp"
 

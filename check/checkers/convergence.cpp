@@ -10,11 +10,11 @@
 #include <algorithm>
 #include <bit>
 
-#include "check/crdt_values.hpp"
 #include "check/goals.hpp"
-#include "check/key_index.hpp"
-#include "check/remembered_value.hpp"
-#include "check/restarted_replicas.hpp"
+#include "check/shared/crdt_values.hpp"
+#include "check/shared/key_index.hpp"
+#include "check/shared/remembered_value.hpp"
+#include "check/shared/restarted_replicas.hpp"
 #include "protocols/crdt/ports.hpp"
 
 namespace faultline {

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "check/goals.hpp"
-#include "check/key_index.hpp"
+#include "check/shared/key_index.hpp"
 #include "protocols/detectors/ports.hpp"
 
 namespace faultline {

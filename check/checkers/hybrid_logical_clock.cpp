@@ -1,5 +1,5 @@
 // The checker of HLC-NEAR, a property of HybridLogicalClock.
-#include "check/stamped_events.hpp"
+#include "check/shared/stamped_events.hpp"
 
 namespace faultline {
 namespace {

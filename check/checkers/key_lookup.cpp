@@ -1,5 +1,5 @@
 // The checker of KeyLookup: LOOKUP-TERM and LOOKUP-AGREE. The checker of each algorithm checks which owner is right.
-#include "check/client_requests.hpp"
+#include "check/shared/client_requests.hpp"
 #include "protocols/overlays/ports.hpp"
 #include "sim/process/item.hpp"
 

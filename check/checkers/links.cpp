@@ -12,8 +12,8 @@
 // LINKVAL is inconclusive. If the sender was not told, it is violated.
 #include "check/forgetful.hpp"
 #include "check/goals.hpp"
-#include "check/key_index.hpp"
-#include "check/stream_order.hpp"
+#include "check/shared/key_index.hpp"
+#include "check/shared/stream_order.hpp"
 #include "protocols/broadcast/ports.hpp"
 #include "protocols/byzantine/ports.hpp"
 #include "protocols/links/ports.hpp"

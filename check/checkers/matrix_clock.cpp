@@ -1,5 +1,5 @@
 // The checker of KNOWN, a property of MatrixClock.
-#include "check/stamped_events.hpp"
+#include "check/shared/stamped_events.hpp"
 
 namespace faultline {
 namespace {

@@ -1,7 +1,7 @@
 // The checkers of group membership (group_views.hpp) and of terminating reliable broadcast: TRB-VALID, CTERM, CINT and
 // CUAGR.
 #include "check/goals.hpp"
-#include "check/group_views.hpp"
+#include "check/shared/group_views.hpp"
 #include "protocols/membership/ports.hpp"
 
 namespace faultline {

@@ -1,6 +1,6 @@
 // The checker of MutualExclusion: ME-EXCL and ME-NOSTARVE. An entry exercises ME-EXCL only if another process has made
 // a request before it.
-#include "check/client_requests.hpp"
+#include "check/shared/client_requests.hpp"
 #include "protocols/coordination/ports.hpp"
 
 namespace faultline {

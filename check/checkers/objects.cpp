@@ -1,7 +1,7 @@
 // The checker of stores that keep objects: RESP, INTACT and KEPT, from what clients see.
 // Memory: each object that a client has asked to store, because it may be fetched at any time.
 #include "protocols/storage/objects.hpp"
-#include "check/client_requests.hpp"
+#include "check/shared/client_requests.hpp"
 
 namespace faultline {
 namespace {

@@ -4,8 +4,8 @@
 // one vector for each key and process is enough, however many writes there are. But they come from the algorithm. So
 // FRESH also uses a rule that needs only what clients see: no put can have replaced the put that began last.
 #include "protocols/storage/quorum_store.hpp"
-#include "check/durable_writes.hpp"
 #include "check/goals.hpp"
+#include "check/shared/durable_writes.hpp"
 #include "protocols/storage/ports.hpp"
 
 namespace faultline {

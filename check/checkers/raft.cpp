@@ -4,13 +4,14 @@
 // is a list of entry numbers, and two logs are equal up to an index if their numbers at that index are. The cost is
 // constant for each entry that a process appends or commits.
 //
-// It forgets the committed entries that all logs have, up to the snapshots of all processes (check/log_suffix.hpp).
+// It forgets the committed entries that all logs have, up to the snapshots of all processes
+// (check/shared/log_suffix.hpp).
 #include "protocols/replication/raft.hpp"
 
 #include "check/goals.hpp"
-#include "check/key_index.hpp"
-#include "check/log_suffix.hpp"
-#include "check/remembered_value.hpp"
+#include "check/shared/key_index.hpp"
+#include "check/shared/log_suffix.hpp"
+#include "check/shared/remembered_value.hpp"
 
 namespace faultline {
 namespace {

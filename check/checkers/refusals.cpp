@@ -1,7 +1,7 @@
-// The events of our ports that are no service for a client (check/progress.hpp). An abort of atomic commit is not among
-// them, because it is a decision, and AC-ABORT judges it.
+// The events of our ports that are no service for a client (check/judge/progress.hpp). An abort of atomic commit is not
+// among them, because it is a decision, and AC-ABORT judges it.
+#include "check/judge/progress.hpp"
 #include "check/measure/measurements.hpp"
-#include "check/progress.hpp"
 #include "protocols/commit/bank.hpp"
 #include "protocols/gossip/ports.hpp"
 #include "protocols/links/ports.hpp"

@@ -4,7 +4,7 @@
 // effect or not, and a read does not count. The rules are in check/history. If a value was written several times, a
 // read of this value is wrong only if none of these writes explains it.
 #include "check/goals.hpp"
-#include "check/history/linearizable.hpp"
+#include "check/history/linearizability/linearizable.hpp"
 #include "check/history/models.hpp"
 #include "check/history/register_rules.hpp"
 #include "protocols/registers/ports.hpp"

@@ -1,15 +1,15 @@
 // The checker of the replicated log. All processes must have the same commands at the same positions.
 //
-// It forgets the positions before the snapshots of all processes, and their commands (check/log_suffix.hpp). Only their
-// times stay, because the end of the run decides which of them count for LOG-CATCHUP.
+// It forgets the positions before the snapshots of all processes, and their commands (check/shared/log_suffix.hpp).
+// Only their times stay, because the end of the run decides which of them count for LOG-CATCHUP.
 #include "protocols/replication/ports.hpp"
 
 #include <set>
 
 #include "check/goals.hpp"
-#include "check/key_index.hpp"
-#include "check/log_suffix.hpp"
-#include "check/remembered_value.hpp"
+#include "check/shared/key_index.hpp"
+#include "check/shared/log_suffix.hpp"
+#include "check/shared/remembered_value.hpp"
 #include "protocols/replication/session.hpp"
 
 namespace faultline {

@@ -2,22 +2,22 @@
 // machines below the service.
 //
 // LIN is judged at the end, from the clients' history, by the model of the commands that they asked for
-// (check/commands.hpp). A crash ends the client of a process, and a new client starts afterwards. Its last command may
-// take effect at any time. If many commands have no answer, a search cannot find out which of them took effect. So the
-// checker first tries the order of the log, if there is one below. That order is only a guess, and it never hides a
-// wrong answer (check/history/guess.hpp). Memory: the history, 56 bytes for each request, and the client of each
-// position of the log. SM-SAME needs two hashes for each command after the snapshots of all processes
-// (check/log_suffix.hpp).
+// (check/shared/commands.hpp). A crash ends the client of a process, and a new client starts afterwards. Its last
+// command may take effect at any time. If many commands have no answer, a search cannot find out which of them took
+// effect. So the checker first tries the order of the log, if there is one below. That order is only a guess, and it
+// never hides a wrong answer (check/history/linearizability/guess.hpp). Memory: the history, 56 bytes for each request,
+// and the client of each position of the log. SM-SAME needs two hashes for each command after the snapshots of all
+// processes (check/shared/log_suffix.hpp).
 #include <algorithm>
 #include <tuple>
 
 #include "check/clients/availability.hpp"
-#include "check/commands.hpp"
 #include "check/goals.hpp"
-#include "check/history/expected_responses.hpp"
-#include "check/key_index.hpp"
-#include "check/log_suffix.hpp"
-#include "check/remembered_value.hpp"
+#include "check/history/linearizability/expected_responses.hpp"
+#include "check/shared/commands.hpp"
+#include "check/shared/key_index.hpp"
+#include "check/shared/log_suffix.hpp"
+#include "check/shared/remembered_value.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/members.hpp"
 #include "protocols/replication/ports.hpp"

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "check/client_requests.hpp"
+#include "check/shared/client_requests.hpp"
 #include "check/tally_of.hpp"
 
 namespace faultline {

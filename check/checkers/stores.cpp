@@ -7,8 +7,8 @@
 // Memory: each text that was put, because a replica that was cut off may return a text of any age.
 #include <algorithm>
 
-#include "check/client_requests.hpp"
-#include "check/remembered_value.hpp"
+#include "check/shared/client_requests.hpp"
+#include "check/shared/remembered_value.hpp"
 #include "protocols/storage/ports.hpp"
 
 namespace faultline {

@@ -1,8 +1,8 @@
 // history.hpp: what clients of a service asked for, what they were told, and in which order those events were.
 //
 // A history is built while a run goes on (invoke, then returns or fails, or neither) or read from a file
-// (check/history/formats.hpp), and judged against the sequential object that the service claims to be
-// (check/history/linearizable.hpp, check/history/register_rules.hpp).
+// (check/history/read/formats.hpp), and judged against the sequential object that the service claims to be
+// (check/history/linearizability/linearizable.hpp, check/history/register_rules.hpp).
 #pragma once
 #include <cstdint>
 #include <optional>

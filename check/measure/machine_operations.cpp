@@ -4,7 +4,7 @@
 #include <set>
 
 #include "check/history/model.hpp"
-#include "check/machine_history.hpp"
+#include "check/machines/machine_history.hpp"
 
 namespace faultline {
 namespace {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "check/goals.hpp"
-#include "check/progress.hpp"
+#include "check/judge/progress.hpp"
 #include "protocols/commit/ports.hpp"
 #include "protocols/replication/ports.hpp"
 #include "protocols/storage/objects.hpp"

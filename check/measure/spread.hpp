@@ -3,8 +3,8 @@
 #include <map>
 
 #include "check/measure/measurements.hpp"
-#include "sim/engine/record.hpp"
 #include "sim/process/deployment.hpp"
+#include "sim/trace/record.hpp"
 
 namespace faultline {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/engine/record.hpp"
+#include "sim/trace/record.hpp"
 
 namespace faultline {
 

@@ -1,7 +1,7 @@
 // The state of some nodes, often of all, is corrupted one to three times.
 #include "faults/patterns/patterns.hpp"
 #include "sim/process/declared.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline::patterns {
 

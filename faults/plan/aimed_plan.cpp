@@ -2,11 +2,11 @@
 
 #include <set>
 
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "faults/plan/recipe.hpp"
 #include "faults/plan/spared.hpp"
 #include "faults/services.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline::patterns {
 

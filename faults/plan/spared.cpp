@@ -5,8 +5,8 @@
 #include "faults/plan/mend_triggers.hpp"
 #include "faults/services.hpp"
 #include "sim/core/random.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace {

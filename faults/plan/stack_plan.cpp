@@ -2,7 +2,7 @@
 
 #include <spdlog/fmt/fmt.h>
 
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "sim/process/declared.hpp"
 #include "sim/process/fault_bound.hpp"
 

@@ -1,6 +1,6 @@
 #include "faults/plan/swarm_plan.hpp"
 
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "sim/process/declared.hpp"
 
 namespace faultline::patterns {

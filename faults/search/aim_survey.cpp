@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstring>
 
-#include "faults/generate.hpp"
+#include "faults/generate/generate.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/fault/fault.hpp"
 

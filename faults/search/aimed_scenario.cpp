@@ -1,9 +1,9 @@
 #include "faults/search/aimed_scenario.hpp"
 
-#include "check/judge.hpp"
-#include "faults/generate.hpp"
+#include "check/judge/judge.hpp"
+#include "faults/generate/generate.hpp"
 #include "faults/patterns/patterns.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline {
 namespace patterns {

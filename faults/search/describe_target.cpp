@@ -3,7 +3,7 @@
 
 #include "faults/search/fuzz_options.hpp"
 #include "faults/search/known_targets.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace {

@@ -1,9 +1,9 @@
 // fuzz_options.hpp: the strategy, the seeds and the limits of a campaign.
 #pragma once
 #include "faults/plan/recipe.hpp"
-#include "faults/trial.hpp"
-#include "faults/workers.hpp"
+#include "faults/process/workers.hpp"
 #include "faults/workers/snapshot_usage.hpp"
+#include "faults/workers/trial.hpp"
 
 namespace faultline {
 

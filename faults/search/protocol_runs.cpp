@@ -1,11 +1,11 @@
 #include "faults/search/protocol_runs.hpp"
 
 #include "faults/coverage.hpp"
-#include "faults/generate.hpp"
+#include "faults/generate/generate.hpp"
 #include "faults/plan/stack_plan.hpp"
 #include "faults/search/aimed_scenario.hpp"
 #include "sim/process/invariants.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline {
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "faults/shrinking/passes.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "sim/scenario/reseed.hpp"
 
 namespace faultline::shrinking {

@@ -3,16 +3,16 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "check/expected.hpp"
+#include "check/judge/expected.hpp"
 #include "faults/plan/continuation.hpp"
 #include "faults/plan/spared.hpp"
 #include "faults/shrinking/passes.hpp"
 #include "faults/shrinking/simpler_triggers.hpp"
 #include "faults/target.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/divergence.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/engine/divergence.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 
 namespace faultline {
 namespace {

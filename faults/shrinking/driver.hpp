@@ -15,7 +15,7 @@
 #pragma once
 #include <set>
 
-#include "faults/shrink.hpp"
+#include "faults/shrinking/shrink.hpp"
 #include "faults/snapshots/trial_runner.hpp"
 #include "faults/workers/real_trial.hpp"
 

@@ -7,9 +7,9 @@
 #include "faults/shrinking/scenario_parts.hpp"
 #include "faults/shrinking/simpler_triggers.hpp"
 #include "faults/workers/real_trial.hpp"
-#include "sim/scenario/check_triggers.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/check_triggers.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/write.hpp"
 
 namespace faultline {
 namespace {

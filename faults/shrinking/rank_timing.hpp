@@ -3,7 +3,7 @@
 // Ranks can enforce the order of a simulated run in which each process has a simulator of its own. That order differs
 // from the usual one only among simultaneous events, so moving a fault by a nanosecond restores a lost failure.
 #pragma once
-#include "faults/trial.hpp"
+#include "faults/workers/trial.hpp"
 
 namespace faultline {
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "faults/services.hpp"
-#include "faults/shrink.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "faults/shrinking/shrink.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline::removals {
 

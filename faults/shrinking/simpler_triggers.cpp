@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <map>
 
-#include "faults/shrink.hpp"
-#include "sim/scenario/check_triggers.hpp"
+#include "faults/shrinking/shrink.hpp"
+#include "sim/scenario/file/check_triggers.hpp"
 
 namespace faultline {
 namespace {

@@ -6,7 +6,7 @@
 #include "faults/fault_model.hpp"
 #include "faults/shrinking/removals.hpp"
 #include "faults/shrinking/simpler_triggers.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline::shrinking {
 namespace {

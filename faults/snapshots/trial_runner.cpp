@@ -2,8 +2,8 @@
 
 #include "faults/snapshots/cache.hpp"
 #include "sim/core/codec.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 
 namespace faultline::snapshots {
 namespace {

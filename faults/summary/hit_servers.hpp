@@ -1,6 +1,6 @@
 // hit_servers.hpp: did the random faults of a campaign with machines meet servers that ran? If not, it proves nothing.
 #pragma once
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 
 namespace faultline {
 

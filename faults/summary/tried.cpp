@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "check/missed_plan.hpp"
+#include "check/judge/missed_plan.hpp"
 #include "faults/target.hpp"
 
 namespace faultline {

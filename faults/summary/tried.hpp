@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "faults/summary/tried_calls.hpp"
 #include "sim/fault/fault.hpp"
 

@@ -1,7 +1,7 @@
 // ended_worker.hpp: what it means for a run that it has ended its worker.
 #pragma once
-#include "faults/trial.hpp"
-#include "faults/workers.hpp"
+#include "faults/process/workers.hpp"
+#include "faults/workers/trial.hpp"
 
 namespace faultline {
 

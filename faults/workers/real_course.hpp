@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/engine/observer.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 

@@ -1,9 +1,9 @@
 // real_trial.hpp: one run in a worker. A run of real programs takes seconds, so it can be given up.
 #pragma once
-#include "faults/trial.hpp"
-#include "faults/workers.hpp"
+#include "faults/process/workers.hpp"
 #include "faults/workers/real_course.hpp"
 #include "faults/workers/snapshot_usage.hpp"
+#include "faults/workers/trial.hpp"
 
 namespace faultline {
 

@@ -6,7 +6,7 @@
 #include <functional>
 #include <vector>
 
-#include "faults/workers.hpp"
+#include "faults/process/workers.hpp"
 #include "sim/process/handler_call.hpp"
 
 namespace faultline {

@@ -1,3 +1,3 @@
 // simulation.hpp: runs scenarios and campaigns from a test, with typed results. See docs/reference/api.md.
 #pragma once
-#include "tools/fuzz/simulation.hpp"
+#include "run/campaign/simulation.hpp"

@@ -9,7 +9,7 @@
 #include "kernel/core/scheduler.hpp"
 #include "kernel/files/fifo.hpp"
 #include "kernel/files/fsnotify.hpp"
-#include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
 
 namespace faultline::nodes::os {
 namespace {

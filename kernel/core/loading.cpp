@@ -13,8 +13,8 @@
 #include "kernel/core/signals.hpp"
 #include "kernel/files/parts.hpp"
 #include "kernel/ptrace/tracer.hpp"
-#include "sim/scenario/project_paths.hpp"
-#include "sim/scenario/shell_path.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
+#include "sim/scenario/machines/shell_path.hpp"
 
 namespace faultline::nodes::os {
 namespace {

@@ -6,7 +6,7 @@
 #include <memory>
 #include <span>
 
-#include "sim/core/function_coverage.hpp"
+#include "sim/machines/function_coverage.hpp"
 
 namespace faultline::nodes::os {
 

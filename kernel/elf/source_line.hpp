@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/core/stack_event.hpp"
+#include "sim/machines/stack_event.hpp"
 
 namespace faultline::nodes::os {
 

@@ -8,7 +8,7 @@
 #include "kernel/channel.hpp"
 #include "kernel/files/made_up.hpp"
 #include "kernel/files/tree.hpp"
-#include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
 
 namespace faultline::nodes::os {
 namespace {

@@ -1,7 +1,7 @@
 #include "kernel/files/search_path.hpp"
 
 #include "kernel/files/tree.hpp"
-#include "sim/scenario/shell_path.hpp"
+#include "sim/scenario/machines/shell_path.hpp"
 
 namespace faultline::nodes::os {
 namespace {

@@ -8,7 +8,7 @@
 #include "kernel/files/made_up.hpp"
 #include "kernel/files/open_file.hpp"
 #include "sim/core/hash.hpp"
-#include "sim/scenario/python_bytecode.hpp"
+#include "sim/scenario/machines/python_bytecode.hpp"
 
 namespace faultline::nodes::os {
 namespace {

@@ -5,7 +5,7 @@
 #include "kernel/core/kernel.hpp"
 #include "kernel/files/inode.hpp"
 #include "kernel/files/search_path.hpp"
-#include "sim/scenario/host_view.hpp"
+#include "sim/scenario/machines/host_view.hpp"
 
 namespace faultline::nodes::os {
 
@@ -62,7 +62,7 @@ class FileTree {
   PathEnd search(Process&, std::string_view path, LastLink);
   InodePtr parent_of(const InodePtr& folder) const;
   /// If the regular file is a bytecode cache of the host, adapts it to the fixed time
-  /// (sim/scenario/python_bytecode.hpp).
+  /// (sim/scenario/machines/python_bytecode.hpp).
   void restamp_bytecode(const InodePtr& file);
 
   /// Null removes the name. This counts the links, and the disk does not see it.

@@ -3,17 +3,17 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "cli/command_line/command.hpp"
+#include "explain/summary/json_document.hpp"
 #include "kernel/machine.hpp"
 #include "machines/host/host_facts.hpp"
 #include "machines/host/machine_programs.hpp"
 #include "machines/pack/packed_failure.hpp"
 #include "machines/report/machines_report.hpp"
+#include "run/console/interrupt.hpp"
+#include "run/console/problems.hpp"
+#include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
-#include "tools/command_line/command.hpp"
-#include "tools/command_line/interrupt.hpp"
-#include "tools/command_line/problems.hpp"
-#include "tools/report/json_document.hpp"
-#include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -2,13 +2,13 @@
 #include <filesystem>
 #include <ostream>
 
+#include "cli/command_line/command.hpp"
 #include "machines/host/host_facts.hpp"
 #include "machines/pack/packed_failure.hpp"
+#include "run/console/interrupt.hpp"
+#include "run/console/problems.hpp"
+#include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
-#include "tools/command_line/command.hpp"
-#include "tools/command_line/interrupt.hpp"
-#include "tools/command_line/problems.hpp"
-#include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -7,10 +7,10 @@
 #include <filesystem>
 
 #include "machines/compose/project.hpp"
+#include "run/files/file_kind.hpp"
+#include "run/files/read_text.hpp"
 #include "sim/core/confinement.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "tools/load/file_kind.hpp"
-#include "tools/load/read_text.hpp"
 
 namespace faultline::tools::compose {
 namespace {

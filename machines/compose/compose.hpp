@@ -11,7 +11,7 @@
 #include <variant>
 #include <vector>
 
-#include "tools/run/load.hpp"
+#include "run/load/load.hpp"
 
 namespace faultline::tools::compose {
 

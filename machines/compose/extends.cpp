@@ -4,8 +4,8 @@
 #include <filesystem>
 
 #include "machines/compose/project.hpp"
+#include "run/files/read_text.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "tools/load/read_text.hpp"
 
 namespace faultline::tools::compose {
 namespace {

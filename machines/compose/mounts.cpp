@@ -4,9 +4,9 @@
 
 #include "machines/compose/project.hpp"
 #include "sim/core/words.hpp"
-#include "sim/scenario/host_view.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/machines/host_view.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
 
 namespace faultline::tools::compose {
 namespace {

@@ -6,10 +6,10 @@
 #include <filesystem>
 
 #include "machines/compose/project.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/machines.hpp"
-#include "sim/scenario/shell_variables.hpp"
-#include "tools/load/file_kind.hpp"
+#include "run/files/file_kind.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
+#include "sim/scenario/machines/machines.hpp"
+#include "sim/scenario/machines/shell_variables.hpp"
 
 namespace faultline::tools::compose {
 namespace {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "machines/compose/tree.hpp"
-#include "sim/scenario/secret_filter.hpp"
+#include "sim/scenario/machines/secret_filter.hpp"
 
 namespace faultline::tools::compose {
 

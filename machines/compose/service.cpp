@@ -6,9 +6,9 @@
 
 #include "machines/compose/project.hpp"
 #include "sim/core/units.hpp"
-#include "sim/scenario/host_view.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machines/host_view.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
 
 namespace faultline::tools::compose {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "machines/compose/project.hpp"
 #include "sim/core/words.hpp"
-#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
 
 namespace faultline::tools::compose {
 namespace {

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <charconv>
 
+#include "run/files/read_text.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "sim/scenario/secret_filter.hpp"
-#include "tools/load/read_text.hpp"
+#include "sim/scenario/machines/secret_filter.hpp"
 
 namespace faultline::tools::compose {
 namespace {

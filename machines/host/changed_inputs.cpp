@@ -8,9 +8,9 @@
 
 #include "machines/host/host_facts.hpp"
 #include "machines/host/machine_programs.hpp"
+#include "run/trace/text.hpp"
 #include "sim/core/hash.hpp"
-#include "sim/scenario/write.hpp"
-#include "tools/trace/text.hpp"
+#include "sim/scenario/file/write.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -5,9 +5,9 @@
 #pragma once
 #include <string>
 
+#include "run/system/system_under_test.hpp"
 #include "sim/engine/facts.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 

@@ -7,13 +7,13 @@
 #include <sstream>
 
 #include "kernel/machine.hpp"
+#include "run/trace/text.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/core/words.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/host_view.hpp"
-#include "sim/scenario/secret_filter.hpp"
-#include "sim/scenario/shell_variables.hpp"
-#include "tools/trace/text.hpp"
+#include "sim/scenario/machines/host_view.hpp"
+#include "sim/scenario/machines/secret_filter.hpp"
+#include "sim/scenario/machines/shell_variables.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -4,13 +4,13 @@
 #include <filesystem>
 #include <set>
 
-#include "machines/runtime/machine_setup.hpp"
+#include "machines/computer/machine_setup.hpp"
 #include "nodes/node_on_machine.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/machines.hpp"
-#include "sim/scenario/project_paths.hpp"
-#include "sim/scenario/shell_path.hpp"
-#include "tools/nodes/programs.hpp"
+#include "run/nodes/programs.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
+#include "sim/scenario/machines/machines.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
+#include "sim/scenario/machines/shell_path.hpp"
 
 namespace faultline::tools {
 namespace {

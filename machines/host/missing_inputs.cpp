@@ -6,13 +6,13 @@
 #include <sstream>
 #include <stdexcept>
 
+#include "sim/scenario/file/read.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "sim/scenario/machines.hpp"
-#include "sim/scenario/project_paths.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/secret_filter.hpp"
-#include "sim/scenario/shell_path.hpp"
-#include "sim/scenario/shell_variables.hpp"
+#include "sim/scenario/machines/machines.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
+#include "sim/scenario/machines/secret_filter.hpp"
+#include "sim/scenario/machines/shell_path.hpp"
+#include "sim/scenario/machines/shell_variables.hpp"
 
 namespace faultline::tools {
 namespace {

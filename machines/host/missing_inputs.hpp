@@ -1,6 +1,6 @@
 // missing_inputs.hpp: looks for the programs and prepared files of machines on the host. It starts no program.
 #pragma once
-#include "tools/run/load.hpp"
+#include "run/load/load.hpp"
 
 namespace faultline::tools {
 

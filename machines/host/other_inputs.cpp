@@ -9,13 +9,13 @@
 #include <sstream>
 
 #include "machines/host/host_facts.hpp"
-#include "sim/scenario/calendar_date.hpp"
-#include "sim/scenario/certificates.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/machines.hpp"
-#include "sim/scenario/shell_path.hpp"
-#include "tools/command_line/problems.hpp"
-#include "tools/trace/text.hpp"
+#include "run/console/problems.hpp"
+#include "run/trace/text.hpp"
+#include "sim/scenario/machines/calendar_date.hpp"
+#include "sim/scenario/machines/certificates.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
+#include "sim/scenario/machines/machines.hpp"
+#include "sim/scenario/machines/shell_path.hpp"
 
 namespace faultline::tools {
 namespace {

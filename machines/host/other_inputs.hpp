@@ -1,8 +1,8 @@
 // other_inputs.hpp: warns if a saved run of real programs takes other files than its user may think.
 #pragma once
+#include "run/console/console.hpp"
 #include "sim/engine/facts.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "tools/command_line/console.hpp"
 
 namespace faultline::tools {
 

@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "machines/images/image.hpp"
-#include "sim/scenario/host_view.hpp"
+#include "sim/scenario/machines/host_view.hpp"
 
 namespace faultline::tools {
 namespace {

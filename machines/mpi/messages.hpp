@@ -3,7 +3,7 @@
 #include <string>
 
 #include "machines/mpi/frames.hpp"
-#include "sim/engine/machine_messages.hpp"
+#include "sim/machines/machine_messages.hpp"
 #include "sim/process/algorithm_info.hpp"
 
 namespace faultline {

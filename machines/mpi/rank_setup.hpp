@@ -4,7 +4,7 @@
 
 #include "kernel/machine.hpp"
 #include "sim/engine/facts.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 

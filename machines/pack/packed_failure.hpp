@@ -1,13 +1,13 @@
 // packed_failure.hpp: puts a scenario and the host files of its run into one archive.
 //
-// The archive contains scenario.json and a snapshot (sim/scenario/host_view.hpp) in files/. The snapshot has each host
-// entry that the run looked up or listed, but the content of only those files that it read.
+// The archive contains scenario.json and a snapshot (sim/scenario/machines/host_view.hpp) in files/. The snapshot has
+// each host entry that the run looked up or listed, but the content of only those files that it read.
 #pragma once
 #include <atomic>
 #include <iosfwd>
 
 #include "machines/pack/tar_archive.hpp"
-#include "tools/run/load.hpp"
+#include "run/load/load.hpp"
 
 namespace faultline::tools {
 

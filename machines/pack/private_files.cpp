@@ -7,11 +7,11 @@
 #include <set>
 #include <sstream>
 
+#include "machines/computer/machine_setup.hpp"
 #include "machines/host/machine_programs.hpp"
-#include "machines/runtime/machine_setup.hpp"
-#include "sim/scenario/machines.hpp"
-#include "sim/scenario/project_paths.hpp"
-#include "sim/scenario/secret_filter.hpp"
+#include "sim/scenario/machines/machines.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
+#include "sim/scenario/machines/secret_filter.hpp"
 
 namespace faultline::tools {
 namespace {

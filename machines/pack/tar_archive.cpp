@@ -12,8 +12,8 @@
 #include <stdexcept>
 
 #include "machines/pack/libarchive.hpp"
+#include "run/trace/text.hpp"
 #include "sim/core/hash.hpp"
-#include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "sim/scenario/host_view.hpp"
+#include "sim/scenario/machines/host_view.hpp"
 
 namespace faultline::tools {
 

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-#include "machines/runtime/boot_variations.hpp"
+#include "explain/timeline/text.hpp"
+#include "machines/computer/boot_variations.hpp"
+#include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
-#include "sim/scenario/machines.hpp"
-#include "tools/explain/text.hpp"
-#include "tools/trace/text.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline::tools::explain {
 namespace {

@@ -1,6 +1,6 @@
 // assumption_entries.hpp: timeline entries about the behaviour of Linux that a run of machines depends on.
 #pragma once
-#include "tools/explain/timeline.hpp"
+#include "explain/timeline/timeline.hpp"
 
 namespace faultline::tools::explain {
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "tools/page/run_log.hpp"
+#include "explain/timeline/run_log.hpp"
 
 namespace faultline::tools {
 

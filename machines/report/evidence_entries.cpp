@@ -6,13 +6,13 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <cstring>
 
-#include "check/default_checks.hpp"
+#include "check/machines/default_checks.hpp"
+#include "explain/timeline/emphasis.hpp"
+#include "explain/timeline/failing_line.hpp"
+#include "explain/timeline/sequence.hpp"
+#include "run/trace/text.hpp"
 #include "sim/fault/call_pattern.hpp"
-#include "sim/scenario/machines.hpp"
-#include "tools/explain/emphasis.hpp"
-#include "tools/explain/failing_line.hpp"
-#include "tools/explain/sequence.hpp"
-#include "tools/trace/text.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline::tools::explain {
 namespace {

@@ -1,6 +1,6 @@
 // evidence_entries.hpp: how the programs of machines reacted to the faults: their calls, log lines and signals.
 #pragma once
-#include "tools/explain/timeline.hpp"
+#include "explain/timeline/timeline.hpp"
 
 namespace faultline::tools::explain {
 

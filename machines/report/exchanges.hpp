@@ -1,6 +1,6 @@
 // exchanges.hpp: finds the packets that carry the operations of the clients of machines.
 #pragma once
-#include "tools/page/run_log.hpp"
+#include "explain/timeline/run_log.hpp"
 
 namespace faultline::tools {
 

@@ -2,16 +2,16 @@
 
 #include <ostream>
 
-#include "check/history/formats.hpp"
+#include "check/history/read/formats.hpp"
 #include "check/history/run_rules.hpp"
 #include "check/history/workloads/workloads.hpp"
-#include "machines/runtime/history_events.hpp"
-#include "machines/runtime/history_lines.hpp"
-#include "sim/scenario/machines.hpp"
-#include "sim/scenario/read.hpp"
-#include "tools/load/checksum.hpp"
-#include "tools/trace/machine_words.hpp"
-#include "tools/trace/text.hpp"
+#include "machines/group/history_events.hpp"
+#include "machines/group/history_lines.hpp"
+#include "run/files/checksum.hpp"
+#include "run/trace/machine_words.hpp"
+#include "run/trace/text.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 

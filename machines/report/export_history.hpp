@@ -2,7 +2,7 @@
 #pragma once
 #include <iosfwd>
 
-#include "sim/engine/trace_file.hpp"
+#include "sim/trace/trace_file.hpp"
 
 namespace faultline {
 

@@ -6,7 +6,7 @@
 
 #include "kernel/machine.hpp"
 #include "machines/rpc/frames.hpp"
-#include "tools/trace/machine_words.hpp"
+#include "run/trace/machine_words.hpp"
 
 namespace faultline {
 namespace {

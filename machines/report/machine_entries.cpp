@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-#include "check/default_checks.hpp"
+#include "check/machines/default_checks.hpp"
+#include "explain/timeline/hit_calls.hpp"
 #include "machines/report/assumption_entries.hpp"
 #include "machines/report/evidence_entries.hpp"
-#include "tools/explain/hit_calls.hpp"
-#include "tools/trace/stored_notes.hpp"
-#include "tools/trace/text.hpp"
+#include "run/trace/stored_notes.hpp"
+#include "run/trace/text.hpp"
 
 namespace faultline::tools::explain {
 namespace {

@@ -1,6 +1,6 @@
 // machine_entries.hpp: the part of a timeline that only machines have.
 #pragma once
-#include "tools/explain/timeline.hpp"
+#include "explain/timeline/timeline.hpp"
 
 namespace faultline::tools::explain {
 

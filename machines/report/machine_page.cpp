@@ -4,10 +4,10 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "check/default_checks.hpp"
+#include "check/machines/default_checks.hpp"
 #include "machines/report/connections.hpp"
 #include "machines/report/exchanges.hpp"
-#include "tools/trace/text.hpp"
+#include "run/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {

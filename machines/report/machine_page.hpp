@@ -2,13 +2,13 @@
 #pragma once
 #include <nlohmann/json_fwd.hpp>
 
-#include "tools/page/event_columns.hpp"
-#include "tools/trace/machine_words.hpp"
+#include "explain/html/event_columns.hpp"
+#include "run/trace/machine_words.hpp"
 
 namespace faultline::tools {
 
-/// Changes the document that tools/page/web/data.js reads. It adds the machines and their connections, puts their names
-/// into all sentences, and removes the events that are RunLog::Event::is_routine. Does nothing without machines.
+/// Changes the document that explain/html/web/data.js reads. It adds the machines and their connections, puts their
+/// names into all sentences, and removes the events that are RunLog::Event::is_routine. Does nothing without machines.
 void show_machines(const MachineNames&, const RunLog&, nlohmann::ordered_json& document, EventColumns&);
 
 }  // namespace faultline::tools

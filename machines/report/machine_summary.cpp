@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 
-#include "machines/runtime/command_numbers.hpp"
-#include "machines/runtime/machine_setup.hpp"
-#include "machines/runtime/ports.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/machines.hpp"
-#include "tools/trace/text.hpp"
+#include "machines/computer/command_numbers.hpp"
+#include "machines/computer/machine_setup.hpp"
+#include "machines/computer/ports.hpp"
+#include "run/trace/text.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline::tools {
 

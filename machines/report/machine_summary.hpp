@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
+#include "run/system/machine_state.hpp"
+#include "run/trace/machine_words.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "tools/system/machine_state.hpp"
-#include "tools/trace/machine_words.hpp"
 
 namespace faultline::tools {
 

@@ -3,7 +3,7 @@
 #include <array>
 
 #include "check/history/run_rules.hpp"
-#include "tools/report/sweep_values.hpp"
+#include "cli/sweep/sweep_values.hpp"
 
 namespace faultline::tools {
 

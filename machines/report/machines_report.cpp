@@ -9,17 +9,17 @@
 #include <ostream>
 #include <set>
 
+#include "machines/computer/ports.hpp"
 #include "machines/host/host_facts.hpp"
 #include "machines/host/other_inputs.hpp"
-#include "machines/runtime/ports.hpp"
+#include "run/console/measured_text.hpp"
+#include "run/console/problems.hpp"
+#include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/machines.hpp"
-#include "sim/scenario/project_paths.hpp"
-#include "tools/command_line/measured_text.hpp"
-#include "tools/command_line/problems.hpp"
-#include "tools/trace/text.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
+#include "sim/scenario/machines/machines.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
 
 namespace faultline::tools {
 namespace {

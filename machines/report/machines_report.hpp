@@ -2,8 +2,8 @@
 #pragma once
 #include <nlohmann/json_fwd.hpp>
 
-#include "tools/command_line/console.hpp"
-#include "tools/run/run_scenario.hpp"
+#include "run/console/console.hpp"
+#include "run/single/run_scenario.hpp"
 
 namespace faultline::tools {
 

@@ -9,15 +9,15 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "explain/timeline/failing_line.hpp"
+#include "explain/timeline/maintainer_report.hpp"
+#include "machines/computer/machine_setup.hpp"
 #include "machines/report/assumption_entries.hpp"
-#include "machines/runtime/machine_setup.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/project_paths.hpp"
-#include "sim/scenario/shell_variables.hpp"
-#include "sim/scenario/write.hpp"
-#include "tools/explain/failing_line.hpp"
-#include "tools/explain/maintainer_report.hpp"
-#include "tools/trace/text.hpp"
+#include "run/trace/text.hpp"
+#include "sim/scenario/file/write.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
+#include "sim/scenario/machines/shell_variables.hpp"
 
 namespace faultline::tools::explain {
 namespace {

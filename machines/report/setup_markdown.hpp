@@ -1,6 +1,6 @@
 // setup_markdown.hpp: the sections of a maintainer's report on the programs, settings, disks and logs of machines.
 #pragma once
-#include "tools/explain/timeline.hpp"
+#include "explain/timeline/timeline.hpp"
 
 namespace faultline::tools::explain {
 

@@ -4,8 +4,8 @@
 #include <ostream>
 #include <vector>
 
+#include "cli/describe/reference_pages.hpp"
 #include "kernel/syscalls.hpp"
-#include "tools/report/reference_pages.hpp"
 
 namespace faultline::tools {
 namespace {

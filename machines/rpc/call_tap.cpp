@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "machines/computer/machine_setup.hpp"
 #include "machines/rpc/lease.hpp"
 #include "machines/rpc/summary.hpp"
-#include "machines/runtime/machine_setup.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/fault/call_pattern.hpp"
 #include "sim/fault/machine_event.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline::rpc {
 namespace {

@@ -5,7 +5,7 @@
 #pragma once
 #include <optional>
 
-#include "machines/workloads/resp_reply.hpp"
+#include "machines/rpc/resp_reply.hpp"
 
 namespace faultline::rpc {
 

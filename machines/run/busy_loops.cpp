@@ -4,10 +4,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "check/judged_run.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/machines.hpp"
-#include "tools/command_line/interrupt.hpp"
+#include "check/judge/judged_run.hpp"
+#include "run/console/interrupt.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline::tools {
 namespace {

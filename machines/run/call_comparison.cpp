@@ -1,7 +1,7 @@
 #include "machines/run/call_comparison.hpp"
 
-#include "machines/runtime/computer.hpp"
-#include "tools/trace/text.hpp"
+#include "machines/computer/computer.hpp"
+#include "run/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "kernel/machine.hpp"
+#include "run/system/system_under_test.hpp"
 #include "sim/engine/simulator.hpp"
-#include "tools/system/system_under_test.hpp"
 
 namespace faultline::tools {
 

@@ -9,12 +9,12 @@
 #include <filesystem>
 #include <ostream>
 
+#include "cli/run/machine_options.hpp"
 #include "kernel/stop_number.hpp"
 #include "machines/run/machine_shell.hpp"
+#include "run/console/interrupt.hpp"
+#include "run/trace/text.hpp"
 #include "sim/core/safe_text.hpp"
-#include "tools/command_line/interrupt.hpp"
-#include "tools/run/machine_options.hpp"
-#include "tools/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -3,11 +3,11 @@
 #include <deque>
 #include <map>
 
-#include "machines/runtime/computer.hpp"
+#include "cli/run/machine_options.hpp"
+#include "machines/computer/computer.hpp"
+#include "run/console/console.hpp"
+#include "run/single/run_scenario.hpp"
 #include "sim/core/output_file.hpp"
-#include "tools/command_line/console.hpp"
-#include "tools/run/machine_options.hpp"
-#include "tools/run/run_scenario.hpp"
 
 namespace faultline::tools {
 

@@ -7,8 +7,8 @@
 #include <csignal>
 #include <iostream>
 
-#include "machines/runtime/machine_setup.hpp"
-#include "tools/trace/text.hpp"
+#include "machines/computer/machine_setup.hpp"
+#include "run/trace/text.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -3,8 +3,8 @@
 // The machine's programs continue while a command runs, so that a client on localhost gets its responses, and stand
 // still between commands. No packet leaves the machine.
 #pragma once
-#include "machines/runtime/computer.hpp"
-#include "tools/command_line/console.hpp"
+#include "machines/computer/computer.hpp"
+#include "run/console/console.hpp"
 
 namespace faultline::tools {
 

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "faults/trial.hpp"
-#include "machines/runtime/suite_violation.hpp"
+#include "faults/workers/trial.hpp"
+#include "machines/checkers/suite_violation.hpp"
+#include "run/console/interrupt.hpp"
+#include "run/console/problems.hpp"
+#include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
-#include "sim/scenario/machines.hpp"
-#include "tools/command_line/interrupt.hpp"
-#include "tools/command_line/problems.hpp"
-#include "tools/trace/text.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline::tools {
 namespace {

@@ -1,7 +1,7 @@
 // suite_rehearsal.hpp: runs a test suite twice without faults, before a campaign relies on it.
 #pragma once
+#include "run/console/console.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "tools/command_line/console.hpp"
 
 namespace faultline::tools {
 

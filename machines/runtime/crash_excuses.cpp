@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <csignal>
 
-#include "machines/runtime/machine_setup.hpp"
+#include "machines/computer/machine_setup.hpp"
 #include "machines/runtime/machine_step.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 

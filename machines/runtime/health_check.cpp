@@ -4,9 +4,9 @@
 #include <csignal>
 #include <utility>
 
-#include "machines/runtime/machine_setup.hpp"
+#include "machines/computer/machine_setup.hpp"
+#include "machines/computer/ports.hpp"
 #include "machines/runtime/machine_step.hpp"
-#include "machines/runtime/ports.hpp"
 #include "sim/core/units.hpp"
 #include "sim/process/context.hpp"
 

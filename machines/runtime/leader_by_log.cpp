@@ -1,7 +1,7 @@
 #include "machines/runtime/leader_by_log.hpp"
 
-#include "machines/runtime/machine_setup.hpp"
-#include "sim/scenario/machines.hpp"
+#include "machines/computer/machine_setup.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 

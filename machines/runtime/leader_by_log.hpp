@@ -1,6 +1,6 @@
 // leader_by_log.hpp: which machine leads, by the texts "leader" and "follower" in the logs.
 #pragma once
-#include "machines/runtime/computer_of_group.hpp"
+#include "machines/group/computer_of_group.hpp"
 #include "machines/runtime/leader_texts.hpp"
 #include "sim/core/json.hpp"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 

@@ -3,9 +3,9 @@
 // Model: fail-recovery. A crash is a loss of power, and a kill ends only the programs. Each restart runs the commands
 // again, on the same disk. Guarantees: none of its own. The packets of the machine are messages, and each line that its
 // programs write is a note in the trace.
-#include "machines/runtime/history_lines.hpp"
+#include "machines/computer/ports.hpp"
+#include "machines/group/history_lines.hpp"
 #include "machines/runtime/machine_step.hpp"
-#include "machines/runtime/ports.hpp"
 #include "sim/process/algorithm.hpp"
 
 namespace faultline {

@@ -4,12 +4,12 @@
 #include <csignal>
 #include <utility>
 
-#include "machines/runtime/early_finish.hpp"
-#include "machines/runtime/machine_setup.hpp"
+#include "machines/computer/machine_setup.hpp"
+#include "machines/computer/ports.hpp"
+#include "machines/group/early_finish.hpp"
 #include "machines/runtime/machine_step.hpp"
-#include "machines/runtime/ports.hpp"
 #include "sim/process/context.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 

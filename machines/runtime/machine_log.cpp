@@ -1,16 +1,16 @@
 #include "machines/runtime/machine_log.hpp"
 
+#include "machines/computer/machine_setup.hpp"
+#include "machines/computer/masked_output.hpp"
+#include "machines/computer/ports.hpp"
+#include "machines/group/computer_of_group.hpp"
+#include "machines/group/history_lines.hpp"
 #include "machines/runtime/antithesis_line.hpp"
-#include "machines/runtime/computer_of_group.hpp"
-#include "machines/runtime/history_lines.hpp"
-#include "machines/runtime/machine_setup.hpp"
-#include "machines/runtime/masked_output.hpp"
-#include "machines/runtime/ports.hpp"
 #include "nodes/foreign_json.hpp"
 #include "nodes/mark_line.hpp"
 #include "sim/process/context.hpp"
-#include "sim/scenario/keyed_text.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/keyed_text.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace {

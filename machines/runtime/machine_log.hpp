@@ -3,7 +3,7 @@
 #pragma once
 #include <set>
 
-#include "machines/runtime/command_numbers.hpp"
+#include "machines/computer/command_numbers.hpp"
 #include "machines/runtime/leader_by_log.hpp"
 #include "machines/runtime/long_lines.hpp"
 #include "machines/runtime/unhandled_error.hpp"

@@ -9,15 +9,15 @@
 #include <utility>
 
 #include "check/history/run_rules.hpp"
-#include "machines/runtime/history_lines.hpp"
-#include "machines/runtime/machine_setup.hpp"
-#include "machines/runtime/ports.hpp"
-#include "machines/runtime/program_witness.hpp"
-#include "machines/runtime/readiness.hpp"
-#include "machines/runtime/restart_delay.hpp"
+#include "machines/computer/machine_setup.hpp"
+#include "machines/computer/ports.hpp"
+#include "machines/group/history_lines.hpp"
+#include "machines/group/program_witness.hpp"
+#include "machines/group/readiness.hpp"
+#include "machines/group/restart_delay.hpp"
 #include "sim/core/units.hpp"
 #include "sim/process/context.hpp"
-#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
 
 namespace faultline {
 namespace {

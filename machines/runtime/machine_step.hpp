@@ -1,11 +1,11 @@
 // machine_step.hpp: what a machine that runs programs does in one step (linux_machine.cpp).
 #pragma once
+#include "machines/computer/command_numbers.hpp"
+#include "machines/computer/ports.hpp"
+#include "machines/group/computer_of_group.hpp"
+#include "machines/group/machine_packets.hpp"
 #include "machines/rpc/call_errors.hpp"
-#include "machines/runtime/command_numbers.hpp"
-#include "machines/runtime/computer_of_group.hpp"
 #include "machines/runtime/machine_log.hpp"
-#include "machines/runtime/machine_packets.hpp"
-#include "machines/runtime/ports.hpp"
 #include "machines/runtime/sent_requests.hpp"
 
 namespace faultline {
@@ -232,7 +232,7 @@ class MachineStep {
   void take_adapter_line(const std::string& line);
   void take_adapter_transfer(const nodes::MachineOutput::Transfer&);
 
-  // ---- the ranks of an MPI job. machines/mpi/rank_step.cpp defines these
+  // ---- the ranks of an MPI job. machines/runtime/rank_step.cpp defines these
   void take_frame(const nodes::MachineOutput::ChannelData&);
   void send_frame(const nodes::FrameHeader&, std::string text, std::string_view payload);
   void abort_job();

@@ -2,15 +2,15 @@
 
 #include <filesystem>
 
-#include "machines/runtime/computer.hpp"
+#include "machines/computer/computer.hpp"
+#include "machines/computer/machine_setup.hpp"
+#include "machines/computer/ports.hpp"
+#include "machines/computer/visible_paths.hpp"
 #include "machines/runtime/machine_log.hpp"
-#include "machines/runtime/machine_setup.hpp"
-#include "machines/runtime/ports.hpp"
-#include "machines/runtime/visible_paths.hpp"
 #include "nodes/mark_line.hpp"
 #include "nodes/node_program.hpp"
-#include "sim/scenario/machines.hpp"
-#include "sim/scenario/project_paths.hpp"
+#include "sim/scenario/machines/machines.hpp"
+#include "sim/scenario/machines/project_paths.hpp"
 
 namespace faultline::nodes {
 namespace {

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "machines/runtime/machine_setup.hpp"
+#include "machines/computer/machine_setup.hpp"
+#include "machines/computer/ports.hpp"
 #include "machines/runtime/machine_step.hpp"
-#include "machines/runtime/ports.hpp"
 #include "sim/process/context.hpp"
 
 namespace faultline {

@@ -6,12 +6,12 @@
 #include <algorithm>
 #include <csignal>
 
+#include "machines/group/early_finish.hpp"
 #include "machines/rpc/call_tap.hpp"
-#include "machines/runtime/early_finish.hpp"
 #include "machines/runtime/junit_file.hpp"
 #include "machines/runtime/machine_step.hpp"
 #include "sim/process/context.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace {

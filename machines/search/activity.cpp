@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "machines/runtime/ports.hpp"
+#include "machines/computer/ports.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/fault/machine_event.hpp"
 #include "sim/process/type_names.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace {

@@ -3,7 +3,7 @@
 #include "machines/rpc/summary.hpp"
 #include "machines/search/plan.hpp"
 #include "machines/search/service_faults.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "machines/search/call_faults.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "faults/plan/plan.hpp"
 #include "faults/plan/rounding.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace patterns {

@@ -1,6 +1,6 @@
 // open_results.hpp: why a run of Linux binaries is inconclusive, for the operations of TargetDescription.
 #pragma once
-#include "faults/trial.hpp"
+#include "faults/workers/trial.hpp"
 
 namespace faultline {
 

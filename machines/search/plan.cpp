@@ -2,8 +2,8 @@
 
 #include "machines/search/activity.hpp"
 #include "machines/search/random_faults.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline::patterns {
 namespace {

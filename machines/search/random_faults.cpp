@@ -4,8 +4,8 @@
 #include "machines/search/plan.hpp"
 
 #include "faults/summary/stalls.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace patterns {

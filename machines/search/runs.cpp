@@ -7,7 +7,7 @@
 #include "machines/search/random_faults.hpp"
 #include "machines/search/syscall_faults.hpp"
 #include "sim/engine/equipment.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace {

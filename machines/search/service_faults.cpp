@@ -1,7 +1,7 @@
 #include "machines/search/service_faults.hpp"
 
 #include "machines/search/plan.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/write.hpp"
 
 namespace faultline::patterns {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "check/default_checks.hpp"
-#include "check/premature.hpp"
+#include "check/machines/default_checks.hpp"
+#include "check/machines/premature.hpp"
 #include "faults/shrinking/passes.hpp"
 #include "faults/shrinking/removals.hpp"
 #include "faults/shrinking/scenario_parts.hpp"

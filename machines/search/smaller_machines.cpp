@@ -4,7 +4,7 @@
 #include <set>
 
 #include "check/history/read/workload_notes.hpp"
-#include "faults/shrink.hpp"
+#include "faults/shrinking/shrink.hpp"
 
 namespace faultline::smaller_machines {
 namespace {

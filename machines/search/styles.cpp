@@ -4,8 +4,8 @@
 #include "machines/search/plan.hpp"
 #include "machines/search/random_faults.hpp"
 #include "machines/search/syscall_faults.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
+#include "sim/scenario/machines/machines.hpp"
 #include "sim/scenario/reseed.hpp"
 
 namespace faultline {

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "check/violation.hpp"
-#include "machines/runtime/machine_setup.hpp"
-#include "machines/runtime/ports.hpp"
+#include "machines/computer/machine_setup.hpp"
+#include "machines/computer/ports.hpp"
 #include "machines/workloads/adapter_protocol.hpp"
 #include "machines/workloads/wire_values.hpp"
 #include "sim/process/context.hpp"

@@ -4,7 +4,7 @@
 // restarts the adapter at a timeout. An adapter that exits or breaks the protocol is bad input and no violation, so
 // these functions throw MachineCannotStart.
 #pragma once
-#include "machines/runtime/computer.hpp"
+#include "machines/computer/computer.hpp"
 #include "machines/workloads/workload_plan.hpp"
 #include "nodes/last_words.hpp"
 

@@ -9,8 +9,8 @@
 #include "nodes/foreign_json.hpp"
 #include "nodes/last_words.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/template_reader.hpp"
+#include "sim/scenario/file/template_reader.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
 
 namespace faultline::workloads {
 namespace adapter_protocol {

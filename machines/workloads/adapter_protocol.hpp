@@ -1,7 +1,7 @@
 // adapter_protocol.hpp: the JSON lines between Faultline and a client adapter (docs/reference/adapters.md).
 #pragma once
 #include "machines/workloads/wire_format.hpp"
-#include "sim/scenario/workload_servers.hpp"
+#include "sim/scenario/machines/workload_servers.hpp"
 
 namespace faultline::workloads {
 

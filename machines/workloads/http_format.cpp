@@ -7,7 +7,7 @@
 #include "machines/workloads/http_response.hpp"
 #include "machines/workloads/wire_values.hpp"
 #include "nodes/foreign_json.hpp"
-#include "sim/scenario/template_reader.hpp"
+#include "sim/scenario/file/template_reader.hpp"
 
 namespace faultline::workloads {
 namespace {

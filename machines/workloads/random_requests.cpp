@@ -7,8 +7,8 @@
 #include "check/history/workloads/workloads.hpp"
 #include "machines/workloads/workload_events.hpp"
 #include "sim/core/json.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/request_templates.hpp"
+#include "sim/scenario/file/request_templates.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
 
 namespace faultline::workloads {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "machines/workloads/resp_reply.hpp"
+#include "machines/rpc/resp_reply.hpp"
 #include "machines/workloads/wire_values.hpp"
 
 namespace faultline::workloads {

@@ -3,7 +3,7 @@
 #include <memory>
 
 #include "machines/workloads/wire_format.hpp"
-#include "sim/scenario/request_templates.hpp"
+#include "sim/scenario/file/request_templates.hpp"
 
 namespace faultline::workloads {
 

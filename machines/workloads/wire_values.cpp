@@ -7,8 +7,8 @@
 #include <stdexcept>
 
 #include "nodes/foreign_json.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/template_reader.hpp"
+#include "sim/scenario/file/template_reader.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
 
 namespace faultline::workloads {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "machines/workloads/wire_format.hpp"
-#include "sim/scenario/request_text.hpp"
+#include "sim/scenario/machines/request_text.hpp"
 
 namespace faultline::workloads {
 

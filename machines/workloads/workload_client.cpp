@@ -2,12 +2,12 @@
 //
 // Model: fail-recovery. It has one open request at a time. After a crash or a kill it goes on with its next request.
 // Guarantees: none of its own. Its history says "fail" only of a request that has certainly had no effect.
-#include "machines/runtime/computer_of_group.hpp"
-#include "machines/runtime/early_finish.hpp"
-#include "machines/runtime/history_lines.hpp"
-#include "machines/runtime/machine_setup.hpp"
-#include "machines/runtime/ports.hpp"
-#include "machines/runtime/readiness.hpp"
+#include "machines/computer/machine_setup.hpp"
+#include "machines/computer/ports.hpp"
+#include "machines/group/computer_of_group.hpp"
+#include "machines/group/early_finish.hpp"
+#include "machines/group/history_lines.hpp"
+#include "machines/group/readiness.hpp"
 #include "machines/workloads/padded_values.hpp"
 #include "machines/workloads/wire_values.hpp"
 #include "machines/workloads/workload_events.hpp"

@@ -3,13 +3,13 @@
 #include <algorithm>
 
 #include "check/history/read/workload_notes.hpp"
-#include "machines/runtime/cannot_start.hpp"
+#include "machines/computer/cannot_start.hpp"
 #include "machines/workloads/wire_values.hpp"
 #include "sim/core/json.hpp"
-#include "sim/scenario/machine_text.hpp"
+#include "sim/scenario/file/template_reader.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
+#include "sim/scenario/machines/shell_variables.hpp"
 #include "sim/scenario/reseed.hpp"
-#include "sim/scenario/shell_variables.hpp"
-#include "sim/scenario/template_reader.hpp"
 
 namespace faultline::workloads {
 namespace {

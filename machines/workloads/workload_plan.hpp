@@ -4,8 +4,8 @@
 
 #include "machines/workloads/wire_format.hpp"
 #include "sim/core/random.hpp"
-#include "sim/scenario/machines.hpp"
-#include "sim/scenario/workload_servers.hpp"
+#include "sim/scenario/machines/machines.hpp"
+#include "sim/scenario/machines/workload_servers.hpp"
 
 namespace faultline::workloads {
 

@@ -1,6 +1,6 @@
 // workload_progress.hpp: the state of a workload's client (workload_client.cpp).
 #pragma once
-#include "machines/runtime/machine_packets.hpp"
+#include "machines/group/machine_packets.hpp"
 #include "machines/workloads/adapter_process.hpp"
 #include "machines/workloads/final_reads.hpp"
 #include "machines/workloads/random_requests.hpp"

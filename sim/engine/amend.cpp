@@ -1,9 +1,9 @@
-// Continues a running simulation under another scenario. sim/scenario/divergence.hpp explains when that is possible.
+// Continues a running simulation under another scenario. sim/engine/divergence.hpp explains when that is possible.
 #include <algorithm>
 #include <stdexcept>
 
+#include "sim/engine/divergence.hpp"
 #include "sim/engine/engine.hpp"
-#include "sim/scenario/divergence.hpp"
 
 namespace faultline {
 

@@ -9,12 +9,12 @@
 #include <string>
 #include <vector>
 
-#include "sim/core/fork_result.hpp"
 #include "sim/core/random.hpp"
 #include "sim/engine/facts.hpp"
 #include "sim/fault/fault_site.hpp"
+#include "sim/machines/fork_result.hpp"
+#include "sim/scenario/machines/secret_filter.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "sim/scenario/secret_filter.hpp"
 
 namespace faultline {
 

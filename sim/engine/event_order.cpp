@@ -4,7 +4,7 @@
 
 #include "sim/core/hash.hpp"
 #include "sim/engine/engine.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/write.hpp"
 
 namespace faultline {
 

@@ -6,7 +6,7 @@
 #include <span>
 
 #include "sim/engine/facts.hpp"
-#include "sim/engine/record.hpp"
+#include "sim/trace/record.hpp"
 
 namespace faultline {
 

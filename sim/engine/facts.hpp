@@ -12,7 +12,7 @@
 
 namespace faultline {
 
-/// An event after which a violation proves nothing about real programs (check/excuses.hpp).
+/// An event after which a violation proves nothing about real programs (check/judge/excuses.hpp).
 struct RunExcuse {
   enum class Cause : std::uint8_t {
     Gap,   ///< one of RunFacts::gaps
@@ -136,7 +136,7 @@ struct RunFacts {
   std::vector<MissingFeature> missing_features{};
   std::vector<ClosedPort> closed_ports{};
   std::set<std::pair<ProcessId, std::string>> serving_ports{};  ///< at the end, by ClosedPort::name
-  /// The facts of the control run (check/control_run.hpp). It is set only while the checkers finish.
+  /// The facts of the control run (check/judge/control_run.hpp). It is set only while the checkers finish.
   std::function<const RunFacts&()> without_faults{};
   /// Each binary or script that a machine executed: its path on the machine, and the host file behind it.
   std::set<std::pair<std::string, std::string>> programs{};

@@ -4,9 +4,9 @@
 
 #include "sim/engine/engine.hpp"
 #include "sim/fault/cut_of_nodes.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "sim/scenario/reseed.hpp"
-#include "sim/scenario/write.hpp"
 
 namespace faultline {
 namespace {

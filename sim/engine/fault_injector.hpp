@@ -8,8 +8,8 @@
 #include "sim/engine/environment.hpp"
 #include "sim/engine/equipment.hpp"
 #include "sim/engine/facts.hpp"
-#include "sim/engine/record.hpp"
 #include "sim/fault/fault.hpp"
+#include "sim/trace/record.hpp"
 
 namespace faultline {
 

@@ -5,7 +5,7 @@
 
 #include "sim/engine/engine.hpp"
 #include "sim/process/fault_bound.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "sim/scenario/reseed.hpp"
 
 namespace faultline {

@@ -5,7 +5,7 @@
 #include "sim/engine/lie_editor.hpp"
 #include "sim/process/algorithm_info.hpp"
 #include "sim/process/step.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline {
 namespace {

@@ -5,11 +5,11 @@
 #include <vector>
 
 #include "sim/core/random.hpp"
-#include "sim/engine/record.hpp"
 #include "sim/engine/scheduler.hpp"
 #include "sim/fault/fault_site.hpp"
 #include "sim/scenario/link_rules.hpp"
 #include "sim/scenario/scenario.hpp"
+#include "sim/trace/record.hpp"
 
 namespace faultline {
 

@@ -1,8 +1,8 @@
 // observer.hpp: interfaces for code that follows a run, such as checkers and trace files.
 #pragma once
-#include "sim/engine/record.hpp"
 #include "sim/process/mark_counts.hpp"
 #include "sim/process/process.hpp"
+#include "sim/trace/record.hpp"
 
 namespace faultline {
 

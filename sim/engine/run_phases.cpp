@@ -3,7 +3,7 @@
 
 #include "sim/engine/engine.hpp"
 #include "sim/fault/lasting.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 namespace faultline {
 namespace {

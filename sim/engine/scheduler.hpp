@@ -4,10 +4,10 @@
 
 #include "sim/core/small_bytes.hpp"
 #include "sim/core/units.hpp"
-#include "sim/engine/digest.hpp"
 #include "sim/engine/event_queue.hpp"
 #include "sim/engine/observer.hpp"
 #include "sim/engine/slab.hpp"
+#include "sim/trace/digest.hpp"
 
 namespace faultline {
 

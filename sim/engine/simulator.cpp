@@ -5,8 +5,8 @@
 #include "sim/core/json.hpp"
 #include "sim/core/vocabulary.hpp"
 #include "sim/engine/engine.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/machines/machines.hpp"
 #include "sim/scenario/reseed.hpp"
 
 namespace faultline {

@@ -94,7 +94,7 @@ class Simulator {
   /// detector.
   std::optional<Duration> synchrony_bound() const;
 
-  // ---- changing the scenario between two events (amend.cpp, sim/scenario/divergence.hpp)
+  // ---- changing the scenario between two events (amend.cpp, sim/engine/divergence.hpp)
   /// Whether a run of `other` would have been identical so far. Always false without RunOptions::is_amendable, before
   /// the first step, and after the end.
   bool can_amend(const Scenario& other) const;

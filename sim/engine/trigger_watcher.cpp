@@ -9,7 +9,7 @@
 #include "sim/fault/machine_event.hpp"
 #include "sim/fault/syscall_site.hpp"
 #include "sim/process/type_names.hpp"
-#include "sim/scenario/check_triggers.hpp"
+#include "sim/scenario/file/check_triggers.hpp"
 
 namespace faultline {
 namespace {

@@ -9,8 +9,8 @@
 #pragma once
 #include <array>
 
+#include "sim/fault/link_model.hpp"
 #include "sim/fault/target.hpp"
-#include "sim/scenario/link_model.hpp"
 
 namespace faultline {
 

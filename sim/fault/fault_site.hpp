@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "sim/core/types.hpp"
-#include "sim/scenario/link_model.hpp"
+#include "sim/fault/link_model.hpp"
 
 namespace faultline {
 

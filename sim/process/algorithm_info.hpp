@@ -60,7 +60,7 @@ enum class Assumption : std::uint8_t {
 };
 
 /// What happens to an algorithm when an assumption of its model is broken. An algorithm lists only those cases that the
-/// general rules (check/broken_properties.cpp) predict wrongly.
+/// general rules (check/judge/broken_properties.cpp) predict wrongly.
 struct BrokenModel {
   ShortList<Assumption, 3> without{};  ///< the cases are alike for these assumptions
   std::string_view breaks{};           ///< the safety property that is violated, such as "CAGR"; empty: none is

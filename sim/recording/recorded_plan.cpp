@@ -4,8 +4,8 @@
 #include <map>
 
 #include "sim/fault/cut_of_nodes.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline {
 namespace {

@@ -6,9 +6,9 @@
 #include <set>
 
 #include "sim/recording/recorded_plan.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
 
 namespace faultline {
 namespace {

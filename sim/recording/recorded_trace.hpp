@@ -9,8 +9,8 @@
 #pragma once
 #include <span>
 
-#include "sim/engine/trace_file.hpp"
 #include "sim/recording/recording.hpp"
+#include "sim/trace/trace_file.hpp"
 
 namespace faultline {
 

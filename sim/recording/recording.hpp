@@ -15,9 +15,9 @@
 #include <filesystem>
 #include <variant>
 
-#include "sim/engine/digest.hpp"
 #include "sim/engine/environment.hpp"
 #include "sim/engine/simulator.hpp"
+#include "sim/trace/digest.hpp"
 
 namespace faultline {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "sim/engine/names.hpp"
 #include "sim/recording/recorded_plan.hpp"
+#include "sim/trace/names.hpp"
 
 namespace faultline {
 

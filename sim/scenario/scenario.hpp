@@ -11,9 +11,9 @@
 
 #include "sim/core/distribution.hpp"
 #include "sim/core/types.hpp"
+#include "sim/fault/link_model.hpp"
 #include "sim/process/signature_scheme.hpp"
 #include "sim/scenario/limits.hpp"
-#include "sim/scenario/link_model.hpp"
 #include "sim/scenario/machine_group.hpp"
 #include "sim/scenario/machine_options.hpp"
 #include "sim/scenario/verdict.hpp"
@@ -189,7 +189,8 @@ struct Expect {
   Verdict verdict = Verdict::Ok;
   std::map<std::string, Verdict> properties{};  ///< by check name; those not named follow `verdict`
   Limits limits{};
-  std::vector<std::string> signatures{};  ///< of the accepted violations (check/signature.hpp); the first must occur
+  std::vector<std::string>
+      signatures{};  ///< of the accepted violations (check/judge/signature.hpp); the first must occur
   bool operator==(const Expect&) const = default;
 };
 
@@ -231,7 +232,7 @@ struct Scenario {
   std::set<BootVariation> randomize{};
   DiskModel disk_model = DiskModel::Journal;
   bool sync_when_ready = false;  ///< all disks are synced whenever a server becomes ready for the first time
-  /// From this time on, a run of machines finishes once it has recovered (machines/runtime/early_finish.hpp).
+  /// From this time on, a run of machines finishes once it has recovered (machines/group/early_finish.hpp).
   std::optional<Time> finish_from{};
   std::optional<Time> fast_from{};     ///< from then on, machines are in fast mode (docs/reference/linux.md)
   bool must_recover = true;            ///< a service that never serves or is never healthy again is a violation

@@ -3,7 +3,7 @@
 #include <catch2/catch.hpp>
 #include <deque>
 
-#include "faults/campaign.hpp"
+#include "faults/search/campaign.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/core/hash.hpp"
 #include "tests/check/ports.hpp"

@@ -1,7 +1,7 @@
 // The checker of batch jobs: each kind of wrong result is a violation.
 #include <catch2/catch.hpp>
 
-#include "check/expected.hpp"
+#include "check/judge/expected.hpp"
 #include "protocols/batch/ports.hpp"
 #include "tests/check/script.hpp"
 

@@ -1,11 +1,11 @@
 // The cases in which several downgrade rules match one finding.
-#include "check/downgrades.hpp"
+#include "check/judge/downgrades.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "check/default_checks.hpp"
-#include "check/judged_run.hpp"
-#include "check/progress.hpp"
+#include "check/judge/judged_run.hpp"
+#include "check/judge/progress.hpp"
+#include "check/machines/default_checks.hpp"
 
 namespace faultline {
 namespace {

@@ -1,4 +1,4 @@
-#include "check/excuses.hpp"
+#include "check/judge/excuses.hpp"
 
 #include <catch2/catch.hpp>
 

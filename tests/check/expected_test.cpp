@@ -1,8 +1,8 @@
-#include "check/expected.hpp"
+#include "check/judge/expected.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "protocols/catalog.hpp"
 
 using namespace faultline;

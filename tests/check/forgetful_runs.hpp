@@ -5,10 +5,10 @@
 #include <catch2/catch.hpp>
 
 #include "check/forgetful.hpp"
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/catalog.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline::forgetful_runs {
 

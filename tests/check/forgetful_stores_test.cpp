@@ -1,5 +1,5 @@
 // What the checkers of banks and stores, and the rules of progress, keep of a long run. No finding changes.
-#include "check/progress.hpp"
+#include "check/judge/progress.hpp"
 #include "protocols/commit/bank.hpp"
 #include "protocols/storage/objects.hpp"
 #include "protocols/storage/ports.hpp"

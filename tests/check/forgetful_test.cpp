@@ -2,11 +2,11 @@
 #include <catch2/catch.hpp>
 
 #include "check/forgetful.hpp"
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/links/ports.hpp"
 #include "sim/process/algorithm.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "tests/check/forgetful_runs.hpp"
 
 namespace faultline::testing {

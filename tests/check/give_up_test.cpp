@@ -1,12 +1,12 @@
 // What it proves that the clients of a replicated service give up their requests.
 #include <catch2/catch.hpp>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/ports.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 #include "tests/check/script.hpp"
 
 namespace faultline::give_up_test {

@@ -1,4 +1,4 @@
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // A run is judged in one place, and goes on where its end came too early to tell.
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 
 #include <catch2/catch.hpp>
 
@@ -8,8 +8,8 @@
 #include "protocols/replication/members.hpp"
 #include "protocols/replication/ports.hpp"
 #include "sim/process/algorithm.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline::testing {
 using namespace std::chrono_literals;

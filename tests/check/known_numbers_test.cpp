@@ -9,8 +9,8 @@
 #include "protocols/catalog.hpp"
 #include "protocols/replication/raft.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace {
 using namespace faultline;

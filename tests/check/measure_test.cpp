@@ -2,12 +2,12 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "check/measure/recorder.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/replication/ports.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace {
 using namespace faultline;

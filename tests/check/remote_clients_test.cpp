@@ -3,14 +3,14 @@
 #include <set>
 
 #include "check/history/history.hpp"
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/replication/ports.hpp"
 #include "protocols/replication/session.hpp"
 #include "sim/engine/workload.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace {
 using namespace faultline;

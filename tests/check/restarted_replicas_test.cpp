@@ -1,13 +1,13 @@
 // SPREAD of replicas that indicate nothing after their restart.
 #include <catch2/catch.hpp>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/crdt/commands.hpp"
 #include "protocols/crdt/ports.hpp"
 #include "sim/process/algorithm.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline {
 namespace {

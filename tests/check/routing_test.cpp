@@ -1,7 +1,7 @@
 // The checkers of routing, on a triangle of processes: each kind of wrong output is a violation.
 #include <catch2/catch.hpp>
 
-#include "check/expected.hpp"
+#include "check/judge/expected.hpp"
 #include "protocols/routing/ports.hpp"
 #include "tests/check/script.hpp"
 

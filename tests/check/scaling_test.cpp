@@ -1,7 +1,7 @@
 // The checkers of JobService, ShardedStore and Autoscaler: each kind of violation, and runs that exercise nothing.
 #include <catch2/catch.hpp>
 
-#include "check/expected.hpp"
+#include "check/judge/expected.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/scaling/ports.hpp"
 #include "protocols/scaling/reports.hpp"

@@ -1,12 +1,12 @@
 // A run is repeated if its checkers have forgotten too much. These are the cases in which that does not help.
 #include <catch2/catch.hpp>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/links/ports.hpp"
 #include "sim/process/algorithm.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline::testing {
 

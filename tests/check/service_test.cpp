@@ -1,7 +1,7 @@
 #include <catch2/catch.hpp>
 
-#include "check/commands.hpp"
-#include "check/history/linearizable.hpp"
+#include "check/history/linearizability/linearizable.hpp"
+#include "check/shared/commands.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/ports.hpp"

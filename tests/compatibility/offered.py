@@ -49,7 +49,7 @@ def python_program(build, entry):
     python = installed / "python3" if (installed / "pytest").exists() else sys.executable
     if "pytest" in entry["command"] and build.run(python, "-c", "import pytest").returncode != 0:
         return "pytest is not installed"
-    printed = build.call("env", f"FAULTLINE={build.folder / 'faultline'}", f"PYTHONPATH={build.source}/tools/python",
+    printed = build.call("env", f"FAULTLINE={build.folder / 'faultline'}", f"PYTHONPATH={build.source}/python",
                          "PYTEST_DISABLE_PLUGIN_AUTOLOAD=1", python, "-B", *entry["command"].split(),
                          exits=(entry["exit"],))
     require_printed(entry, printed)

@@ -22,7 +22,7 @@ target_compile_options(discovery PRIVATE ${FAULTLINE_COLD_FLAGS})
 set_target_properties(discovery PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 
 # Checks that docs/reference/matrix.md equals the output of `faultline matrix`.
-# The test `tools` checks the content.
+# The test `cli` checks the content.
 add_test(NAME matrix_page
   COMMAND sh -c "$<TARGET_FILE:faultline> matrix | diff docs/reference/matrix.md - >&2"
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

@@ -3,8 +3,8 @@
 
 #include "protocols/catalog.hpp"
 #include "sim/engine/simulator.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 using namespace faultline;
 using namespace std::chrono_literals;

@@ -3,7 +3,7 @@
 #include "protocols/registers/ports.hpp"
 #include "sim/engine/workload.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "tests/engine/world.hpp"
 
 namespace faultline::test {

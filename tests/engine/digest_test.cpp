@@ -1,4 +1,4 @@
-#include "sim/engine/digest.hpp"
+#include "sim/trace/digest.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>

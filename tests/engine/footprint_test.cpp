@@ -8,7 +8,7 @@
 #include "sim/engine/simulator.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/process/algorithm.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace {
 std::uint64_t allocations = 0;

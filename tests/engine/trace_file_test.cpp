@@ -1,4 +1,4 @@
-#include "sim/engine/trace_file.hpp"
+#include "sim/trace/trace_file.hpp"
 
 #include <unistd.h>
 
@@ -9,8 +9,8 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "sim/engine/digest.hpp"
-#include "sim/engine/trace_format.hpp"
+#include "sim/trace/digest.hpp"
+#include "sim/trace/trace_format.hpp"
 #include "tests/engine/trace_samples.hpp"
 
 using namespace faultline;

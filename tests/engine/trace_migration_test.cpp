@@ -7,8 +7,8 @@
 #include <xxhash.h>
 
 #include "sim/core/codec.hpp"
-#include "sim/engine/trace_file.hpp"
-#include "sim/engine/trace_format.hpp"
+#include "sim/trace/trace_file.hpp"
+#include "sim/trace/trace_format.hpp"
 #include "tests/support/folder.hpp"
 
 namespace faultline::format_1_test {

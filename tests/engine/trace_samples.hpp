@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/core/random.hpp"
-#include "sim/engine/digest.hpp"
+#include "sim/trace/digest.hpp"
 
 namespace faultline::samples {
 

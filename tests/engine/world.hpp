@@ -2,12 +2,12 @@
 #pragma once
 #include <catch2/catch.hpp>
 
-#include "sim/engine/record_index.hpp"
 #include "sim/engine/simulator.hpp"
 #include "sim/process/item.hpp"
 #include "sim/process/process.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/trace/record_index.hpp"
 #include "tests/support/processes.hpp"
 
 namespace faultline::test {

@@ -1,7 +1,7 @@
 // The way to a violation is a scenario file whose run does the same.
-#include "check/judged_run.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/write.hpp"
+#include "check/judge/judged_run.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/explore/explored.hpp"
 
 using namespace faultline;

@@ -4,7 +4,7 @@
 #include <deque>
 #include <unordered_set>
 
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "sim/process/item.hpp"
 #include "sim/process/world.hpp"
 

@@ -9,7 +9,7 @@
 #include "protocols/links/ports.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/process/algorithm.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline {
 

@@ -1,7 +1,7 @@
 // Runs that never end, and schedules that prevent something for ever.
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/consensus/ports.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "tests/explore/explored.hpp"
 
 using namespace faultline;

@@ -2,7 +2,7 @@
 // random paths through the states of the scenarios, and runs each path in the simulator.
 #include "explore/counterexample.hpp"
 #include "sim/engine/simulator.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/explore/explored.hpp"
 #include "tests/scenarios/runs.hpp"
 

@@ -1,9 +1,9 @@
 // The scenario of a violation of liveness shows it, even if the schedule of the search is not synchronous.
 #include "explore/shorter_schedule.hpp"
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/detectors/ports.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "tests/explore/explored.hpp"
 
 using namespace faultline;

@@ -1,7 +1,7 @@
 // A search says "ok" only if no run of the scenario can fail, and blames only what a run can do.
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "sim/core/random.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "tests/explore/fragile.hpp"
 
 namespace faultline {

@@ -7,8 +7,8 @@
 #include "protocols/crdt/ports.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/process/algorithm.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline {
 namespace {

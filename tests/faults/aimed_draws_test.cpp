@@ -1,11 +1,11 @@
 // What the generator draws only for an aimed search, and models that name their kinds of fault.
 #include <set>
 
-#include "faults/generate.hpp"
-#include "faults/trial.hpp"
+#include "faults/generate/generate.hpp"
+#include "faults/workers/trial.hpp"
 #include "sim/process/transport.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/faults/conformance.hpp"
 
 using namespace faultline;

@@ -1,10 +1,10 @@
 // Tests of the strategy `aimed`: what it learns from a run, which runs it chooses, and what their scenarios may have.
 #include "check/check.hpp"
-#include "check/judge.hpp"
-#include "faults/campaign.hpp"
+#include "check/judge/judge.hpp"
+#include "faults/search/campaign.hpp"
 #include "faults/search/planner.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/faults/conformance.hpp"
 
 namespace faultline {

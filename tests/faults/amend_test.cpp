@@ -1,12 +1,12 @@
 // Changing the scenario of a running simulation. tests/machines/compare_branches.cpp does the same with real programs.
 #include "check/check.hpp"
-#include "faults/trial.hpp"
-#include "sim/scenario/check_triggers.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/divergence.hpp"
-#include "sim/scenario/read.hpp"
+#include "faults/workers/trial.hpp"
+#include "sim/engine/divergence.hpp"
+#include "sim/scenario/file/check_triggers.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "sim/scenario/reseed.hpp"
-#include "sim/scenario/write.hpp"
 #include "tests/faults/conformance.hpp"
 
 using namespace faultline;

@@ -1,5 +1,5 @@
 // Tests of campaigns. Their results do not depend on the workers, and they do not end early.
-#include "faults/campaign.hpp"
+#include "faults/search/campaign.hpp"
 
 #include <unistd.h>
 
@@ -7,9 +7,9 @@
 
 #include "check/check.hpp"
 #include "faults/process/process_end.hpp"
-#include "faults/shrink.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "faults/shrinking/shrink.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/faults/conformance.hpp"
 #include "tests/faults/traps.hpp"
 

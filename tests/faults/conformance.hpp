@@ -4,11 +4,11 @@
 
 #include <catch2/catch.hpp>
 
-#include "faults/conformance.hpp"
-#include "faults/generate.hpp"
+#include "faults/generate/conformance.hpp"
+#include "faults/generate/generate.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/process/algorithm_info.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 
 namespace faultline::test {
 

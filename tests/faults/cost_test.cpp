@@ -8,8 +8,8 @@
 #include <algorithm>
 
 #include "check/goals.hpp"
-#include "check/judge.hpp"
-#include "faults/generate.hpp"
+#include "check/judge/judge.hpp"
+#include "faults/generate/generate.hpp"
 #include "sim/engine/simulator.hpp"
 #include "tests/faults/conformance.hpp"
 

@@ -1,8 +1,8 @@
 // What conformance has found, each with its smallest scenario.
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "sim/engine/simulator.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "tests/faults/conformance.hpp"
 
 using namespace faultline;

@@ -1,13 +1,13 @@
 // Random scenarios are inside the model, in full, readable, and the same each time.
 #include <set>
 
-#include "check/judge.hpp"
-#include "faults/generate.hpp"
+#include "check/judge/judge.hpp"
+#include "faults/generate/generate.hpp"
 #include "sim/engine/simulator.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/faults/conformance.hpp"
 
 using namespace faultline;

@@ -1,6 +1,6 @@
 // A service that does not serve is never ok. For each port, an algorithm that does nothing, and one that only refuses,
 // take the place of a real algorithm.
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/commit/bank.hpp"
 #include "protocols/commit/ports.hpp"
 #include "protocols/membership/ports.hpp"
@@ -9,8 +9,8 @@
 #include "protocols/storage/ports.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/process/context.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/faults/conformance.hpp"
 #include "tests/support/wrong_module.hpp"
 

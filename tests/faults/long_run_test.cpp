@@ -1,12 +1,12 @@
 // Which runs are a failure when they reach the limit of events, and which are only long.
 #include <catch2/catch.hpp>
 
-#include "faults/trial.hpp"
+#include "faults/workers/trial.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/links/ports.hpp"
 #include "sim/process/algorithm.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline::test {
 

@@ -6,8 +6,8 @@
 #include "machines/search/activity.hpp"
 #include "machines/search/plan.hpp"
 #include "machines/search/random_faults.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/faults/machine_targets.hpp"
 
 using namespace faultline;

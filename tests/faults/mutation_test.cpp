@@ -1,13 +1,13 @@
 // Each property of each port and of each algorithm is seen violated by a planted bug. The bugs here fit every port:
 // they change what a real algorithm indicates or reports, on its way to the judge. tests/planted has bugs in the code
-// of algorithms, and tests/tools/node_ports_test.cpp has the ports of nodes/.
+// of algorithms, and tests/cli/node_ports_test.cpp has the ports of nodes/.
 #include <cstddef>
 #include <list>
 
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "protocols/storage/ports.hpp"
 #include "sim/recording/scheduled.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 #include "tests/faults/conformance.hpp"
 
 using namespace faultline;

@@ -1,10 +1,10 @@
 // The rules by which a run has made no progress, on a port that no other code knows, and on real services.
-#include "check/progress.hpp"
+#include "check/judge/progress.hpp"
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "check/tally_of.hpp"
 #include "check/unknown_property.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 #include "tests/faults/conformance.hpp"
 
 using namespace faultline;

@@ -6,8 +6,8 @@
 #include "check/check.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/process/algorithm.hpp"
-#include "sim/scenario/check_triggers.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/check_triggers.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline {
 namespace {

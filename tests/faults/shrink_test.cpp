@@ -1,10 +1,10 @@
 // Tests of shrinking. The result is a smaller scenario that fails in the same way.
-#include "faults/shrink.hpp"
+#include "faults/shrinking/shrink.hpp"
 #include "check/check.hpp"
-#include "faults/campaign.hpp"
+#include "faults/search/campaign.hpp"
 #include "faults/shrinking/driver.hpp"
 #include "faults/target.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/faults/conformance.hpp"
 
 using namespace faultline;

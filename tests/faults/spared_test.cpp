@@ -4,10 +4,10 @@
 #include <catch2/catch.hpp>
 
 #include "check/check.hpp"
-#include "faults/campaign.hpp"
-#include "faults/shrink.hpp"
+#include "faults/search/campaign.hpp"
+#include "faults/shrinking/shrink.hpp"
 #include "protocols/catalog.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 
 using namespace faultline;
 

@@ -6,7 +6,7 @@
 #include <thread>
 
 #include "check/check.hpp"
-#include "faults/campaign.hpp"
+#include "faults/search/campaign.hpp"
 #include "tests/faults/conformance.hpp"
 #include "tests/faults/environment.hpp"
 

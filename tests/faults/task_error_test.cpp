@@ -4,7 +4,7 @@
 
 #include "check/checker_error.hpp"
 #include "check/unknown_property.hpp"
-#include "faults/workers.hpp"
+#include "faults/process/workers.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
 
 namespace faultline {

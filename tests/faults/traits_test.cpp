@@ -1,14 +1,14 @@
 // What a user's ports and algorithms declare decides how they are searched.
 #include <catch2/catch.hpp>
 
-#include "faults/generate.hpp"
+#include "faults/generate/generate.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/replication/ports.hpp"
 #include "sim/engine/workload.hpp"
 #include "sim/process/algorithm.hpp"
 #include "sim/process/declared.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/write.hpp"
 
 namespace faultline {
 namespace {

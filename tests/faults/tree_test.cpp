@@ -4,9 +4,9 @@
 
 #include "faults/search/planner.hpp"
 #include "faults/summary/stalls.hpp"
-#include "sim/scenario/divergence.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/engine/divergence.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/faults/machine_targets.hpp"
 
 namespace faultline {

@@ -1,9 +1,9 @@
 // Faults at events in failing and in random scenarios: shrinking keeps them, and they blame no right algorithm.
 #include "check/check.hpp"
-#include "faults/campaign.hpp"
-#include "faults/shrink.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "faults/search/campaign.hpp"
+#include "faults/shrinking/shrink.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/faults/conformance.hpp"
 
 using namespace faultline;

@@ -2,9 +2,9 @@
 #include <catch2/catch.hpp>
 
 #include "check/check.hpp"
-#include "faults/trial.hpp"
+#include "faults/workers/trial.hpp"
 #include "protocols/catalog.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 
 using namespace faultline;
 

@@ -1,5 +1,5 @@
 // Tests of the workers that run the tasks of a campaign.
-#include "faults/workers.hpp"
+#include "faults/process/workers.hpp"
 
 #include <catch2/catch.hpp>
 

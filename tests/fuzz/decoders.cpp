@@ -3,7 +3,7 @@
 #include <array>
 
 #include "machines/rpc/frames.hpp"
-#include "machines/workloads/resp_reply.hpp"
+#include "machines/rpc/resp_reply.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
 #include "tests/support/rpc_bytes.hpp"

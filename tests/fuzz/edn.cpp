@@ -1,6 +1,6 @@
 // The target for the syntax of EDN.
-#include "check/history/edn.hpp"
-#include "check/history/events.hpp"
+#include "check/history/read/edn.hpp"
+#include "check/history/read/events.hpp"
 #include "sim/core/json.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"

@@ -3,7 +3,7 @@
 #include <sstream>
 
 #include "check/history/read/field_mapping.hpp"
-#include "check/history/read_history.hpp"
+#include "check/history/read/read_history.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/core/text_file.hpp"
 #include "tests/check/history/random_history.hpp"

@@ -1,11 +1,11 @@
 // The targets for real programs: the keys "machines" and "host" of a scenario, commands, and placeholders.
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 #include <stdexcept>
 
+#include "sim/scenario/file/write.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
 

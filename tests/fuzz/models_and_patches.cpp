@@ -1,12 +1,12 @@
 // The targets for model files, and for scenarios that extend another one.
 #include <nlohmann/json.hpp>
 
+#include "run/campaign/model_file.hpp"
+#include "run/load/extend.hpp"
 #include "sim/core/text_file.hpp"
 #include "sim/scenario/json_text.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
-#include "tools/fuzz/model_file.hpp"
-#include "tools/run/extend.hpp"
 
 namespace faultline::fuzz {
 namespace {

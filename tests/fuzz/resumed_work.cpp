@@ -5,15 +5,15 @@
 
 #include "explore/explore.hpp"
 #include "protocols/catalog.hpp"
+#include "run/sweep/sweep_columns.hpp"
+#include "run/sweep/sweep_file.hpp"
+#include "run/sweep/values.hpp"
 #include "sim/core/build_id.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
 #include "tests/support/folder.hpp"
-#include "tools/run/sweep_file.hpp"
-#include "tools/run/values.hpp"
-#include "tools/sweep/sweep_columns.hpp"
 
 namespace faultline::fuzz {
 namespace {

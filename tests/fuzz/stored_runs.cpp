@@ -4,10 +4,10 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "sim/engine/trace_file.hpp"
-#include "sim/engine/trace_format.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/recording/recorded_trace.hpp"
+#include "sim/trace/trace_file.hpp"
+#include "sim/trace/trace_format.hpp"
 #include "tests/engine/trace_samples.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"

@@ -1,6 +1,6 @@
 # The seeded tests of the parsers. CMakeLists.txt gives the same targets to libFuzzer.
 include(${CMAKE_CURRENT_LIST_DIR}/targets.cmake)
-faultline_test_executable(parsers slow tools fuzz/parsers_test.cpp fuzz/engine_test.cpp fuzz/mutation.cpp
+faultline_test_executable(parsers slow cli fuzz/parsers_test.cpp fuzz/engine_test.cpp fuzz/mutation.cpp
   ${parser_targets})
 target_link_libraries(test_parsers PRIVATE ${parser_libraries})
 add_test(NAME parsers_wasm_engine COMMAND test_parsers [engine])

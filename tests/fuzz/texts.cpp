@@ -3,10 +3,10 @@
 #include <sstream>
 
 #include "sim/core/text_file.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/set.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/set.hpp"
-#include "sim/scenario/write.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
 #include "tests/scenario/random_scenario.hpp"

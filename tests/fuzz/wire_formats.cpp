@@ -7,8 +7,8 @@
 #include "machines/workloads/wire_format.hpp"
 #include "machines/workloads/wire_values.hpp"
 #include "nodes/foreign_json.hpp"
-#include "sim/scenario/request_templates.hpp"
-#include "sim/scenario/request_text.hpp"
+#include "sim/scenario/file/request_templates.hpp"
+#include "sim/scenario/machines/request_text.hpp"
 #include "tests/fuzz/random_text.hpp"
 #include "tests/fuzz/targets.hpp"
 

@@ -6,10 +6,10 @@
 
 #include "faults/snapshots/cache.hpp"
 #include "faults/snapshots/orphans.hpp"
-#include "faults/trial.hpp"
+#include "faults/workers/trial.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 
 using namespace faultline;
 

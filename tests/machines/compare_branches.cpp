@@ -13,10 +13,10 @@
 #include "machines/search/smaller_machines.hpp"
 #include "nodes/catalog.hpp"
 #include "protocols/catalog.hpp"
-#include "sim/scenario/divergence.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/engine/divergence.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "sim/scenario/reseed.hpp"
-#include "sim/scenario/write.hpp"
 
 using namespace faultline;
 using namespace std::chrono_literals;

@@ -1,6 +1,6 @@
 #include <catch2/catch.hpp>
 
-#include "machines/workloads/resp_reply.hpp"
+#include "machines/rpc/resp_reply.hpp"
 #include "machines/workloads/wire_format.hpp"
 #include "tests/nodes/wire_answers.hpp"
 

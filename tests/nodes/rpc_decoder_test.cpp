@@ -1,7 +1,7 @@
 #include <catch2/catch.hpp>
 
 #include "machines/rpc/protocols.hpp"
-#include "machines/workloads/resp_reply.hpp"
+#include "machines/rpc/resp_reply.hpp"
 #include "tests/support/rpc_bytes.hpp"
 
 namespace faultline::rpc {

@@ -60,8 +60,9 @@ class Configured(Fetching):
         commands = self.type("ninja -C build -t commands all")
         self.assertEqual(set(re.findall(r"CMakeFiles/(\S+?)\.dir/", commands)),
                          {"mine", *("faultline_" + name for name in ("sim", "protocols", "check", "kernel", "nodes",
-                                                                     "machines", "explore", "faults", "tools",
-                                                                     "modules", "simulator", "scenario_files"))})
+                                                                     "machines", "explore", "faults", "run", "explain",
+                                                                     "cli", "modules", "simulator",
+                                                                     "scenario_files"))})
         self.assertLess(commands.count(" -c "), 80)  # files are joined
 
     def test_only_a_choice_of_the_parent_switches_optimization_off(self):

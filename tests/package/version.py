@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """version.py BUILD: the version that the program prints, the commit in it, and the versions that find_package accepts.
 
-The tests of the commit build tools/cli.cpp alone, in a small project with the real cmake/version.cmake.
+The tests of the commit build run/console/program.cpp alone, in a small project with the real cmake/version.cmake.
 """
 import re
 import shutil
@@ -18,11 +18,11 @@ PROJECT = {
 project(faultline CXX)
 set(faultline_version 7.8.9)
 include(cmake/version.cmake)
-add_executable(program tools/cli.cpp tools/main.cpp)
+add_executable(program run/console/program.cpp cli/main.cpp)
 target_include_directories(program PRIVATE . ${PROJECT_BINARY_DIR}/generated)
 """,
-    "tools/main.cpp": """#include <cstdio>
-#include "tools/version_text.hpp"
+    "cli/main.cpp": """#include <cstdio>
+#include "run/console/usage.hpp"
 int main() { std::printf("%s", faultline::tools::version_and_commit().c_str()); }
 """,
     "sim/other.hpp": "",
@@ -48,8 +48,8 @@ class Commit(User):
     def setUp(self):
         super().setUp()
         self.folder /= "faultline"
-        copied = ("cmake/version.cmake", "cmake/write_commit.cmake", "tools/cli.cpp", "tools/cli.hpp",
-                  "tools/version_text.hpp")
+        copied = ("cmake/version.cmake", "cmake/write_commit.cmake", "run/console/program.cpp", "run/console/program.hpp",
+                  "run/console/usage.hpp")
         for name, text in {**PROJECT, **{name: (ROOT / name).read_text() for name in copied}}.items():
             (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
             (self.folder / name).write_text(text)

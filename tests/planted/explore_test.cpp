@@ -7,7 +7,7 @@
 #include "protocols/catalog.hpp"
 #include "protocols/replication/raft.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 #include "tests/planted/planted.hpp"
 
 namespace faultline {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "check/check.hpp"
-#include "faults/campaign.hpp"
-#include "faults/shrink.hpp"
+#include "faults/search/campaign.hpp"
+#include "faults/shrinking/shrink.hpp"
 #include "protocols/catalog.hpp"
 #include "tests/planted/planted.hpp"
 

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <regex>
 
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 #include "tests/planted/hunt.hpp"
 #include "tests/support/folder.hpp"
 

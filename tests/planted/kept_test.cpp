@@ -1,8 +1,8 @@
 // A search takes too long for the hard bugs. So each of them has a scenario, which shows that the checkers see it.
 #include "tests/planted/kept.hpp"
 
-#include "check/expected.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "check/judge/expected.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "tests/planted/hard.hpp"
 
 namespace faultline::planted {

@@ -2,8 +2,8 @@
 // it lists the bugs.
 #include <iostream>
 
+#include "run/console/program.hpp"
 #include "tests/planted/planted.hpp"
-#include "tools/cli.hpp"
 
 int main(int argc, char** argv) {
   using namespace faultline;

@@ -8,8 +8,8 @@
 #include <sstream>
 #include <thread>
 
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/planted/hard.hpp"
 #include "tests/planted/kept.hpp"
 #include "tests/support/golden.hpp"

@@ -3,8 +3,8 @@
 
 #include "check/check.hpp"
 #include "protocols/catalog.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/planted/hard.hpp"
 #include "tests/planted/kept.hpp"
 

@@ -1,9 +1,9 @@
 // The lock of HotStuff matters only against a leader that builds on an old certificate. A leader that follows the
 // algorithm learns the highest one from the others. A lie that changes its messages does not help either, because the
 // leader then ignores the votes for the changed block. So the lie must change what the liar hears.
-#include "faults/generate.hpp"
-#include "faults/trial.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "faults/generate/generate.hpp"
+#include "faults/workers/trial.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "tests/planted/kept.hpp"
 
 namespace faultline {

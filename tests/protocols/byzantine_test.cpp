@@ -4,12 +4,12 @@
 
 #include <catch2/catch.hpp>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/byzantine/secret_sharing.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 using namespace faultline;
 

@@ -1,10 +1,10 @@
 // Convergent objects on a bad network: whatever is lost, cut off or crashes, in the end all replicas are the same.
 #include <catch2/catch.hpp>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/catalog.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 using namespace faultline;
 

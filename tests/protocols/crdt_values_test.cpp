@@ -1,11 +1,11 @@
 // Data types whose replicas agree on a wrong value.
 #include <catch2/catch.hpp>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "protocols/catalog.hpp"
 #include "protocols/crdt/data_type.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 using namespace faultline;
 

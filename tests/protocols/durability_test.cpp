@@ -9,7 +9,7 @@
 #include "protocols/storage/ring.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/recording/scheduled.hpp"
-#include "sim/scenario/deploy.hpp"
+#include "sim/scenario/file/deploy.hpp"
 #include "tests/support/processes.hpp"
 
 using namespace faultline;

@@ -1,6 +1,6 @@
 // service.hpp: a replicated service with one client a process, in a world that a test bends, judged as a run is.
 #pragma once
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "protocols/replication/commands.hpp"
 #include "protocols/replication/ports.hpp"
 #include "tests/protocols/timed_world.hpp"

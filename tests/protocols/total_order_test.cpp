@@ -1,7 +1,7 @@
 // Total-order broadcast over every consensus there is: one order, whatever happens inside the model.
 #include <catch2/catch.hpp>
 
-#include "check/judge.hpp"
+#include "check/judge/judge.hpp"
 #include "protocols/consensus/ports.hpp"
 #include "protocols/ordering/ports.hpp"
 #include "tests/support/broadcasts.hpp"

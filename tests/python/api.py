@@ -9,7 +9,7 @@ import unittest.mock
 sys.dont_write_bytecode = True
 from project import BUGGY_SERVER, PROGRAM, RESTARTED, ROOT, SERVER, UNFINISHED, Project  # noqa: E402
 
-sys.path.insert(0, str(ROOT / "tools/python"))
+sys.path.insert(0, str(ROOT / "python"))
 import faultline  # noqa: E402
 
 

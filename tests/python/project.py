@@ -11,7 +11,7 @@ import xml.etree.ElementTree
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PROGRAM = pathlib.Path(sys.argv.pop(1)).resolve()
-os.environ.update(FAULTLINE=str(PROGRAM), PYTHONPATH=str(ROOT / "tools/python"), PYTHONDONTWRITEBYTECODE="1",
+os.environ.update(FAULTLINE=str(PROGRAM), PYTHONPATH=str(ROOT / "python"), PYTHONDONTWRITEBYTECODE="1",
                   PYTEST_DISABLE_PLUGIN_AUTOLOAD="1")
 
 # The server fails after every restart, because it leaves its lock file behind.

@@ -1,6 +1,6 @@
 area_needs(faultline)
 
-# The Python package of tools/python, from its sources. The test `wheel` in tests/package installs it.
+# The Python package of python, from its sources. The test `wheel` in tests/package installs it.
 function(faultline_python_test name labels script)
   add_test(NAME python_${name} COMMAND ${PROJECT_SOURCE_DIR}/tests/machines/needs $<TARGET_FILE:faultline>
     ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/${script} $<TARGET_FILE:faultline> ${ARGN})

@@ -3,7 +3,7 @@
 #pragma once
 #include "sim/core/random.hpp"
 #include "sim/recording/replay.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/scenarios/runs.hpp"
 
 namespace faultline::testing {

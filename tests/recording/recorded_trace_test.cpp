@@ -5,7 +5,7 @@
 #include <set>
 
 #include "protocols/catalog.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 #include "tests/recording/recorded_run.hpp"
 #include "tests/support/folder.hpp"
 

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "sim/recording/recorded_plan.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/recording/recorded_run.hpp"
 
 using namespace faultline;

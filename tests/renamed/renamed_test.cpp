@@ -4,12 +4,12 @@
 // its bytes, which begin with a hash of the name of its type. So runs are compared in their sums.
 #include <catch2/catch.hpp>
 
-#include "check/judged_run.hpp"
-#include "faults/campaign.hpp"
+#include "check/judge/judged_run.hpp"
+#include "faults/search/campaign.hpp"
 #include "protocols/catalog.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 
 void know_ferry();
 

@@ -2,7 +2,7 @@
 #pragma once
 #include <catch2/catch.hpp>
 
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline::testing {
 

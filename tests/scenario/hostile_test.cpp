@@ -9,8 +9,8 @@
 
 #include "random_scenario.hpp"
 #include "sim/core/random.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/scenario/hostile_files.hpp"
 
 using namespace faultline;

@@ -5,7 +5,7 @@
 
 #include "random_scenario.hpp"
 #include "sim/core/random.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/write.hpp"
 
 using namespace faultline;
 using namespace faultline::json_text;

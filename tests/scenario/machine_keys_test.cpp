@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <catch2/catch.hpp>
 
-#include "sim/scenario/machines.hpp"
-#include "sim/scenario/set.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/set.hpp"
+#include "sim/scenario/file/write.hpp"
+#include "sim/scenario/machines/machines.hpp"
 #include "tests/scenario/errors.hpp"
 #include "tests/scenario/machine_keys.hpp"
 

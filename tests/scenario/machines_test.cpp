@@ -1,14 +1,14 @@
 // Scenario files with machines: how they are read and written, their placeholders, and their errors.
-#include "sim/scenario/machines.hpp"
+#include "sim/scenario/machines/machines.hpp"
 
 #include <algorithm>
 #include <catch2/catch.hpp>
 #include <cstdlib>
 
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/machine_text.hpp"
-#include "sim/scenario/set.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/set.hpp"
+#include "sim/scenario/file/write.hpp"
+#include "sim/scenario/machines/machine_text.hpp"
 #include "tests/scenario/errors.hpp"
 
 namespace faultline {

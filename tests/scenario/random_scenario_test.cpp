@@ -5,8 +5,8 @@
 #include <catch2/catch.hpp>
 
 #include "sim/fault/fault.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "sim/scenario/write.hpp"
 
 TEST_CASE("Random scenarios show every kind of fault, target and distribution") {
   using namespace faultline;

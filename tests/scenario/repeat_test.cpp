@@ -2,8 +2,8 @@
 #include <catch2/catch.hpp>
 
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 
 using namespace faultline;
 

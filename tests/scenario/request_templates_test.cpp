@@ -1,8 +1,8 @@
-#include "sim/scenario/request_templates.hpp"
+#include "sim/scenario/file/request_templates.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "sim/scenario/request_text.hpp"
+#include "sim/scenario/machines/request_text.hpp"
 
 namespace faultline {
 namespace {

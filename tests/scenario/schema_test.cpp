@@ -8,9 +8,9 @@
 
 #include "random_scenario.hpp"
 #include "sim/fault/fault.hpp"
+#include "sim/scenario/file/read.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "sim/scenario/json_text.hpp"
-#include "sim/scenario/read.hpp"
-#include "sim/scenario/write.hpp"
 #include "tests/scenario/machine_keys.hpp"
 #include "tests/scenario/validator.hpp"
 

@@ -1,8 +1,8 @@
-#include "sim/scenario/set.hpp"
+#include "sim/scenario/file/set.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 
 using namespace faultline;
 

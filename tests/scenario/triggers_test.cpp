@@ -2,8 +2,8 @@
 #include <catch2/catch.hpp>
 
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/check_triggers.hpp"
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/check_triggers.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/scenario/errors.hpp"
 
 using namespace faultline;

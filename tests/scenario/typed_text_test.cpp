@@ -1,8 +1,8 @@
 // Scenarios as people type them, and as word processors and scripts change them.
 #include <catch2/catch.hpp>
 
-#include "sim/scenario/set.hpp"
-#include "sim/scenario/version.hpp"
+#include "sim/scenario/file/set.hpp"
+#include "sim/scenario/file/version.hpp"
 #include "tests/scenario/errors.hpp"
 
 using namespace faultline;

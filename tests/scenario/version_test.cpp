@@ -1,8 +1,8 @@
-#include "sim/scenario/version.hpp"
+#include "sim/scenario/file/version.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/write.hpp"
 #include "tests/scenario/errors.hpp"
 
 using namespace faultline;

@@ -1,10 +1,10 @@
-#include "sim/scenario/write.hpp"
+#include "sim/scenario/file/write.hpp"
 
 #include <catch2/catch.hpp>
 
 #include "random_scenario.hpp"
 #include "sim/fault/fault.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/read.hpp"
 
 using namespace faultline;
 

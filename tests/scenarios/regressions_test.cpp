@@ -2,7 +2,7 @@
 // whatever the seed, so that none depends on how the messages of one run happen to fall.
 #include <catch2/catch.hpp>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "tests/scenarios/runs.hpp"
 
 using namespace faultline;

@@ -6,13 +6,13 @@
 #include <map>
 #include <sstream>
 
-#include "check/expected.hpp"
-#include "check/judge.hpp"
+#include "check/judge/expected.hpp"
+#include "check/judge/judge.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/recording/scheduled.hpp"
-#include "sim/scenario/deploy.hpp"
-#include "sim/scenario/read.hpp"
+#include "sim/scenario/file/deploy.hpp"
+#include "sim/scenario/file/read.hpp"
 
 namespace faultline::testing {
 

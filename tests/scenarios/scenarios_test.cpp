@@ -5,7 +5,7 @@
 #include <catch2/catch.hpp>
 #include <nlohmann/json.hpp>
 
-#include "check/judged_run.hpp"
+#include "check/judge/judged_run.hpp"
 #include "check/measure/judge_limits.hpp"
 #include "check/measure/recorder.hpp"
 #include "tests/scenarios/runs.hpp"

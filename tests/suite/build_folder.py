@@ -8,7 +8,7 @@ import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LIBRARIES = ["sim", "protocols", "check", "nodes", "kernel", "machines", "explore", "faults",
-             "mpi_backend", "tools", "include"]
+             "mpi_backend", "run", "explain", "cli", "include"]
 
 
 def compile_commands(build):

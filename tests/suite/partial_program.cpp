@@ -13,9 +13,9 @@
 #include <typeinfo>
 
 #include "check/check.hpp"
+#include "cli/on_demand/on_demand.hpp"
 #include "protocols/catalog.hpp"
 #include "sim/process/stack.hpp"
-#include "tools/on_demand/on_demand.hpp"
 
 namespace faultline {
 namespace {

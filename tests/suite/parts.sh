@@ -7,16 +7,17 @@ part() {
   part_names+=("$1")
   part_lines+=("$(printf '%-13s %s\n%-13s covers %s' "$1" "$3" '' "$2")")
 }
-libraries='sim protocols check nodes kernel machines explore faults mpi_backend tools include'
+libraries='sim protocols check nodes kernel machines explore faults mpi_backend run explain cli include'
 
 part slow "$libraries cmake docs examples scenarios" 'the tests that need the optimized build, or further programs'
 part instructions 'sim protocols check' 'three fixed scenarios take at most 3 % more instructions than is recorded'
-part sanitize 'sim nodes kernel mpi_backend tools' 'the test programs with sanitizers, and libFuzzer on our parsers'
+part sanitize 'sim nodes kernel mpi_backend run explain cli' \
+  'the test programs with sanitizers, and libFuzzer on our parsers'
 part search 'sim protocols check faults explore specs' \
   'conformance, campaigns with new seeds, the planted bugs, model checking, and TLC'
 part machines 'kernel machines examples' \
   'programs in five languages, campaigns on real servers, and other seeds, directory, PATH and user'
-part release 'cmake include examples/systems tools/install tools/python' \
+part release 'cmake include examples/systems tools/install python' \
   'published bugs, packages, the first build, slow commands of the documents, other compilers, and each file alone'
 
 list_parts() { printf '%s\n' "${part_lines[@]}"; }

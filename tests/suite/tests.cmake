@@ -9,7 +9,7 @@ set_tests_properties(setup PROPERTIES LABELS "quick;one_build")
 set_tests_properties(headers PROPERTIES RESOURCE_LOCK mpi)
 
 add_executable(partial_program ${CMAKE_CURRENT_LIST_DIR}/partial_program.cpp)
-target_link_libraries(partial_program PRIVATE faultline_tools ${CMAKE_DL_LIBS})
+target_link_libraries(partial_program PRIVATE faultline_cli ${CMAKE_DL_LIBS})
 target_compile_options(partial_program PRIVATE ${FAULTLINE_TEST_FLAGS})
 set_target_properties(partial_program PROPERTIES ENABLE_EXPORTS ON UNITY_BUILD OFF)  # it finds functions by name
 add_test(NAME partial_build COMMAND ${CMAKE_CURRENT_LIST_DIR}/partial_build $<TARGET_FILE:partial_program>)

@@ -4,23 +4,24 @@ BEGIN {
   max_columns = 120; max_lines = 400
   # A folder includes only what has a lower rank, and itself.
   rank["sim"] = 1; rank["protocols"] = 2; rank["check"] = 3
-  rank["faults"] = 4; rank["explore"] = 4; rank["nodes"] = 4; rank["mpi_backend"] = 5; rank["tools"] = 6
-  rank["kernel"] = 6; rank["machines"] = 7  # only machines/ uses the kernel, and the kernel only sim/
-  while ((getline entry < "tests/tidy/order.txt") > 0) {
-    if (entry ~ /^#/) continue
-    layers++
-    for (n = split(entry, paths, " "); n > 0; n--) {
-      layer[paths[n]] = layers
-      ordered[substr(paths[n], 1, index(paths[n], "/") - 1)] = 1
-    }
-  }
+  rank["faults"] = 4; rank["explore"] = 4; rank["nodes"] = 4; rank["mpi_backend"] = 5;
+  rank["run"] = 6; rank["explain"] = 7; rank["cli"] = 8
+  rank["kernel"] = 8; rank["machines"] = 9  # only machines/ uses the kernel, and the kernel only sim/
 }
-# The line of order.txt that a file belongs to; 0 if there is none.
-function layer_of(name) {
-  if (name in layer) return layer[name]
-  sub(/\.[ch]pp$/, "", name)
-  if (name in layer) return layer[name]
-  while (sub(/[^\/]+\/?$/, "", name)) if (name in layer) return layer[name]
+function directory_of(name) { sub(/\/[^\/]*$/, "", name); return name }
+# Do the includes that were read so far lead from one directory to the other?
+function leads(from, to, seen,    next_ones, n) {
+  if (from == to) return 1
+  if (from in seen) return 0
+  seen[from] = 1
+  for (n = split(uses[from], next_ones, " "); n > 0; n--) if (leads(next_ones[n], to, seen)) return 1
+  return 0
+}
+function closes_cycle(from, to,    seen) {
+  if (from == to || (from, to) in is_used) return 0
+  if (leads(to, from, seen)) return 1
+  is_used[from, to] = 1
+  uses[from] = uses[from] " " to
   return 0
 }
 function report(rule, text) { findings++; print FILENAME ":" FNR ": " rule ": " text }
@@ -54,8 +55,8 @@ FNR == 1 {
   may_use_floats = (FILENAME ~ /^sim\/(core\/(distribution|json|math|random|units)|scenario\/)/)
   may_use_threads = (FILENAME ~ /backend|campaign/)
   # Loaders find out the kind of a system, and the others choose or describe one.
-  is_pipeline = cpp && folder ~ /^(check|explore|faults|mpi_backend|tools)$/ &&
-    FILENAME !~ /^tools\/((load|nodes|on_demand)\/|fuzz\/fuzz_target\.cpp)|^faults\/search\/describe_target\.cpp/
+  is_pipeline = cpp && folder ~ /^(check|explore|faults|mpi_backend|run|explain|cli)$/ &&
+    FILENAME !~ /^(run\/(load|nodes)|cli\/on_demand)\/|\/(fuzz_target|describe_target|(mpi|suite)_options)\.cpp$/
   if (folder == "protocols" && cpp && $0 !~ /^\/\/ ./)
     report("header-block", "a file of protocols/ opens with a comment: name, source, model, guarantees, cost")
 }
@@ -74,8 +75,9 @@ cpp && /^[ \t]*#[ \t]*include[ \t]*"/ {
     report("include-direction", folder " may not use " from)
   else if (folder == "kernel" && from != "kernel" && from != "sim")
     report("include-direction", "the kernel uses only sim")
-  else if (from == folder && folder in ordered && (!layer_of(path) || layer_of(path) > layer_of(FILENAME)))
-    report("include-order", "\"" path "\" must come before this file in tests/tidy/order.txt")
+  else if (from == folder && folder in rank && folder !~ /^(kernel|protocols)$/ &&
+           closes_cycle(directory_of(FILENAME), directory_of(path)))
+    report("include-cycle", directory_of(path) " uses " directory_of(FILENAME) ", perhaps indirectly: move what both need")
   else if (folder == "protocols" && path ~ /^sim\/(engine|scenario)\//)
     report("include-direction", "a protocol knows its context, not the engine or the scenario")
 }
@@ -88,15 +90,15 @@ is_pipeline && !/^  bool has_(machines|real_programs)|describe_target\(/ &&
 
 # One file reads our own sentences. The other two match C++ type names and the output of programs.
 cpp && folder in rank && code_of($0) ~ /<regex>|std::[a-z_]*regex/ &&
-  FILENAME !~ /^tools\/trace\/(stored_notes|text)\.cpp$|^machines\/runtime\/machine_checker\.cpp$/ {
-  report("regex", "pass values instead of parsing a message; tools/trace/stored_notes.hpp reads the notes of a trace")
+  FILENAME !~ /^run\/trace\/(stored_notes|text)\.cpp$|^machines\/checkers\/machine_checker\.cpp$/ {
+  report("regex", "pass values instead of parsing a message; run/trace/stored_notes.hpp reads the notes of a trace")
 }
 
 # These files write to a declared output, or into a directory of our own.
-cpp && folder ~ /^(tools|machines)$/ && code_of($0) ~ /std::o?fstream|OutputFile[ >]|fopen *\(|O_TRUNC/ &&
-  FILENAME !~ /^tools\/(load\/(write|save_scenario)|run\/trace_output|sweep\/sweep_output|command\/(export|new))\./ &&
+cpp && folder ~ /^(run|explain|cli|machines)$/ && code_of($0) ~ /std::o?fstream|OutputFile[ >]|fopen *\(|O_TRUNC/ &&
+  FILENAME !~ /^run\/.*\/(write|save_scenario|trace_output|sweep_output)\.|^cli\/(export|new)\// &&
   FILENAME !~ /^machines\/(images\/|pack\/tar_archive|run\/machine_outputs)/ {
-  report("unguarded-write", "use write_file(), which replaces only our own output (tools/load/output_guard.hpp)")
+  report("unguarded-write", "use write_file(), which replaces only our own output (run/files/output_guard.hpp)")
 }
 
 keeps_determinism {

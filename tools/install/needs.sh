@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # A part of tools/faultline: predicts what the partial program will ask for, so that a command needs only one build.
 #
-# The prediction affects only the time, because the program asks for whatever it lacks (tools/on_demand/on_demand.hpp).
+# The prediction affects only the time, because the program asks for whatever it lacks (cli/on_demand/on_demand.hpp).
 
 # likely_needs REQUEST ARGUMENT...: prints a request for cmake/on_demand.cmake, which is the program's REQUEST, if it
 # has made one, and what the arguments of the command suggest.
@@ -19,9 +19,9 @@ likely_needs() {
   if [[ $text == *'"extends":'* ]]; then extends=yes; fi  # the other file may have machines
 
   if [[ $has_machines || ($extends && $command != run) ]]; then
-    needs='machines tools'
+    needs='cli machines'
   elif [[ $command != run ]]; then
-    needs='machines protocols tools'
+    needs='cli machines protocols'
   else
     text=$(grep -oE '"(protocol|algorithm)":"[^"]*"|"uses":\{[^}]*' <<<"$text") || true
     needs=$(grep -oE '"[A-Z][A-Za-z0-9]*"' <<<"$text") || true

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "check/history/transactions.hpp"
+#include "check/history/isolation/transactions.hpp"
 #include "sim/core/vocabulary.hpp"
 
 namespace faultline::history {

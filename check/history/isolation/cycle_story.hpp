@@ -2,8 +2,8 @@
 #pragma once
 #include <string>
 
-#include "check/history/dependency_graph.hpp"
 #include "check/history/history.hpp"
+#include "check/history/isolation/dependency_graph.hpp"
 
 namespace faultline::history {
 

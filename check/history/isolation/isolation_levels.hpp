@@ -11,7 +11,7 @@
 // The other levels have the cycles of read committed, and rules for which transactions a read must see, after Cerone,
 // Bernardi and Gotsman (CONCUR 2015). visibility_search.hpp decides them.
 #pragma once
-#include "check/history/transactions.hpp"
+#include "check/history/isolation/transactions.hpp"
 
 namespace faultline::history {
 

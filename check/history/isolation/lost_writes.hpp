@@ -3,7 +3,7 @@
 // An isolation level without real-time order lets any read be ordered before all writes, so it cannot tell a stale
 // read from lost data. A final read is made after the system had time to converge, so it must not be stale.
 #pragma once
-#include "check/history/transactions.hpp"
+#include "check/history/isolation/transactions.hpp"
 
 namespace faultline::history {
 

@@ -9,7 +9,7 @@
 
 #include "check/history/isolation/cycle_story.hpp"
 #include "check/history/isolation/topological_order.hpp"
-#include "check/history/transaction_values.hpp"
+#include "check/history/isolation/transaction_values.hpp"
 
 namespace faultline::history {
 namespace visibility_search {

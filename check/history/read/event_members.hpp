@@ -2,8 +2,8 @@
 #pragma once
 #include <compare>
 
-#include "check/history/edn.hpp"
-#include "check/history/read_history.hpp"
+#include "check/history/read/edn.hpp"
+#include "check/history/read/read_history.hpp"
 
 namespace faultline::history {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "check/history/edn.hpp"
-#include "check/history/formats.hpp"
+#include "check/history/read/edn.hpp"
+#include "check/history/read/formats.hpp"
 #include "check/history/read/text_window.hpp"
 
 namespace faultline::history {

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "check/history/edn.hpp"
+#include "check/history/read/edn.hpp"
 #include "check/history/value.hpp"
 
 namespace faultline::history {

@@ -1,4 +1,4 @@
-#include "check/history/formats.hpp"
+#include "check/history/read/formats.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "check/history/events.hpp"
+#include "check/history/read/events.hpp"
 
 namespace faultline::history {
 namespace {

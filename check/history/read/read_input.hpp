@@ -1,6 +1,6 @@
 // read_input.hpp: the stage of read_history() that follows decompression.
 #pragma once
-#include "check/history/read_history.hpp"
+#include "check/history/read/read_history.hpp"
 
 namespace faultline::history {
 

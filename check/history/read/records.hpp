@@ -5,12 +5,12 @@
 #include <string_view>
 #include <vector>
 
-#include "check/history/edn.hpp"
-#include "check/history/events.hpp"
+#include "check/history/read/edn.hpp"
+#include "check/history/read/events.hpp"
 #include "check/history/read/log_comments.hpp"
 #include "check/history/read/log_lines.hpp"
+#include "check/history/read/read_history.hpp"
 #include "check/history/read/text_window.hpp"
-#include "check/history/read_history.hpp"
 
 namespace faultline::history {
 

@@ -4,9 +4,9 @@
 #include <sstream>
 
 #include <set>
-#include "check/history/explain.hpp"
 #include "check/history/isolation/isolation_levels.hpp"
 #include "check/history/isolation/lost_writes.hpp"
+#include "check/history/linearizability/explain.hpp"
 #include "check/history/verdict/verdict_text.hpp"
 #include "sim/core/vocabulary.hpp"
 #include "sim/scenario/json_text.hpp"

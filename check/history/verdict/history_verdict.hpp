@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "check/history/transactions.hpp"
+#include "check/history/isolation/transactions.hpp"
 
 namespace faultline::history {
 

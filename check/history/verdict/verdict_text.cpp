@@ -2,8 +2,8 @@
 
 #include <sstream>
 
-#include "check/history/explain.hpp"
 #include "check/history/isolation/lost_writes.hpp"
+#include "check/history/linearizability/explain.hpp"
 #include "check/history/models.hpp"
 
 namespace faultline::history {

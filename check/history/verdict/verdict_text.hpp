@@ -2,8 +2,8 @@
 #pragma once
 #include <string>
 
-#include "check/history/linearizable.hpp"
-#include "check/history/transactions.hpp"
+#include "check/history/isolation/transactions.hpp"
+#include "check/history/linearizability/linearizable.hpp"
 #include "check/history/workloads/workloads.hpp"
 
 namespace faultline::history {

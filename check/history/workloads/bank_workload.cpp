@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "check/history/collections/collections.hpp"
+#include "check/history/linearizability/collections.hpp"
 #include "check/history/workloads/possible_sums.hpp"
 #include "check/history/workloads/transfer.hpp"
 

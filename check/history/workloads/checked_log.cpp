@@ -4,7 +4,7 @@
 
 #include <limits>
 
-#include "check/history/collections/collections.hpp"
+#include "check/history/linearizability/collections.hpp"
 #include "sim/core/json.hpp"
 #include "sim/core/vocabulary.hpp"
 

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "check/history/collections/collections.hpp"
+#include "check/history/linearizability/collections.hpp"
 #include "check/history/workloads/possible_sums.hpp"
 
 namespace faultline::history {

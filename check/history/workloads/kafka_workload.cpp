@@ -8,9 +8,9 @@
 
 #include <algorithm>
 
-#include "check/history/collections/collections.hpp"
 #include "check/history/isolation/cycle_story.hpp"
-#include "check/history/transaction_values.hpp"
+#include "check/history/isolation/transaction_values.hpp"
+#include "check/history/linearizability/collections.hpp"
 #include "check/history/workloads/checked_log.hpp"
 
 namespace faultline::history {

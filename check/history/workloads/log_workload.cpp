@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "check/history/collections/collections.hpp"
+#include "check/history/linearizability/collections.hpp"
 #include "check/history/workloads/checked_log.hpp"
 
 namespace faultline::history {

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-#include "check/history/collections/collections.hpp"
+#include "check/history/linearizability/collections.hpp"
 
 namespace faultline::history {
 namespace set_workload {

@@ -1,7 +1,7 @@
 // A generator of IDs: no two calls of generate return the same value.
 #include "check/history/workloads/workloads.hpp"
 
-#include "check/history/collections/collections.hpp"
+#include "check/history/linearizability/collections.hpp"
 
 namespace faultline::history {
 

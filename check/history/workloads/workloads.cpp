@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "check/history/collections/collections.hpp"
+#include "check/history/linearizability/collections.hpp"
 #include "check/history/models.hpp"
 #include "check/history/workloads/workload_table.hpp"
 #include "sim/scenario/json_text.hpp"

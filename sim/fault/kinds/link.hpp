@@ -3,9 +3,9 @@
 #include "sim/fault/about.hpp"
 #include "sim/fault/draws.hpp"
 #include "sim/fault/field.hpp"
+#include "sim/fault/link_model.hpp"
 #include "sim/fault/sentence.hpp"
 #include "sim/fault/target.hpp"
-#include "sim/scenario/link_model.hpp"
 
 namespace faultline {
 

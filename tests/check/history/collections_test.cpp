@@ -1,13 +1,13 @@
 // The judges of sets, queues and counters: against the general search, on long histories, and what they say.
-#include "check/history/collections/collections.hpp"
+#include "check/history/linearizability/collections.hpp"
 
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "check/history/collections/counter_guess.hpp"
-#include "check/history/explain.hpp"
+#include "check/history/linearizability/counter_guess.hpp"
+#include "check/history/linearizability/explain.hpp"
+#include "check/history/linearizability/search.hpp"
 #include "check/history/models.hpp"
-#include "check/history/search.hpp"
 #include "sim/core/random.hpp"
 
 namespace faultline::history::collections_test {

@@ -8,10 +8,10 @@
 #include <fstream>
 #include <iterator>
 
-#include "check/history/formats.hpp"
-#include "check/history/linearizable.hpp"
+#include "check/history/isolation/transactions.hpp"
+#include "check/history/linearizability/linearizable.hpp"
 #include "check/history/models.hpp"
-#include "check/history/transactions.hpp"
+#include "check/history/read/formats.hpp"
 #include "tests/support/public_histories.hpp"
 
 namespace faultline::history::testing {

@@ -1,5 +1,5 @@
 // A violation in words and as a picture.
-#include "check/history/explain.hpp"
+#include "check/history/linearizability/explain.hpp"
 
 #include <catch2/catch.hpp>
 

@@ -1,9 +1,9 @@
 // Tests of reading and writing histories as text, and of the errors for invalid input.
-#include "check/history/formats.hpp"
+#include "check/history/read/formats.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "check/history/linearizable.hpp"
+#include "check/history/linearizability/linearizable.hpp"
 #include "check/history/models.hpp"
 #include "tests/check/history/random_history.hpp"
 

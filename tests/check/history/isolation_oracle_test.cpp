@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "check/history/transactions.hpp"
+#include "check/history/isolation/transactions.hpp"
 #include "tests/check/history/random_history.hpp"
 #include "tests/check/history/random_transactions.hpp"
 

@@ -1,15 +1,15 @@
 // Linearizability, against a judge that tries every order.
-#include "check/history/linearizable.hpp"
+#include "check/history/linearizability/linearizable.hpp"
 
 #include <catch2/catch.hpp>
 #include <cstdio>
 #include <set>
 
-#include "check/history/guess.hpp"
+#include "check/history/linearizability/guess.hpp"
+#include "check/history/linearizability/search.hpp"
+#include "check/history/linearizability/zones.hpp"
 #include "check/history/models.hpp"
 #include "check/history/register_rules.hpp"
-#include "check/history/search.hpp"
-#include "check/history/zones.hpp"
 #include "tests/check/history/random_history.hpp"
 
 namespace faultline::history::testing {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "check/history/linearizable.hpp"
+#include "check/history/linearizability/linearizable.hpp"
 #include "check/history/models.hpp"
 #include "sim/core/random.hpp"
 

@@ -3,9 +3,9 @@
 #include <catch2/catch.hpp>
 #include <sstream>
 
-#include "check/history/linearizable.hpp"
+#include "check/history/linearizability/linearizable.hpp"
 #include "check/history/models.hpp"
-#include "check/history/read_history.hpp"
+#include "check/history/read/read_history.hpp"
 
 namespace faultline::history::testing {
 

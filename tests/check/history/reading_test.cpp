@@ -1,7 +1,7 @@
 // Histories as tools write them: EDN, JSON and logs, the names of processes, and the order of times.
 #include "tests/check/history/reading.hpp"
 
-#include "check/history/events.hpp"
+#include "check/history/read/events.hpp"
 
 namespace faultline::history::testing {
 using Catch::Matchers::Contains;

@@ -2,10 +2,10 @@
 // verdict, and they are in every clone.
 #include <catch2/catch.hpp>
 
-#include "check/history/formats.hpp"
-#include "check/history/linearizable.hpp"
+#include "check/history/isolation/transactions.hpp"
+#include "check/history/linearizability/linearizable.hpp"
 #include "check/history/models.hpp"
-#include "check/history/transactions.hpp"
+#include "check/history/read/formats.hpp"
 
 namespace faultline::history::shapes {
 namespace {

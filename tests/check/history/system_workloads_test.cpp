@@ -2,10 +2,10 @@
 #include <catch2/catch.hpp>
 #include <sstream>
 
-#include "check/history/events.hpp"
-#include "check/history/formats.hpp"
-#include "check/history/read_history.hpp"
-#include "check/history/transactions.hpp"
+#include "check/history/isolation/transactions.hpp"
+#include "check/history/read/events.hpp"
+#include "check/history/read/formats.hpp"
+#include "check/history/read/read_history.hpp"
 #include "check/history/workloads/workloads.hpp"
 
 namespace faultline::history::system_workloads_test {

@@ -1,10 +1,10 @@
 // Isolation of transactions: each anomaly by name. isolation_oracle_test.cpp has random histories.
-#include "check/history/transactions.hpp"
+#include "check/history/isolation/transactions.hpp"
 
 #include <catch2/catch.hpp>
 
-#include "check/history/formats.hpp"
 #include "check/history/models.hpp"
+#include "check/history/read/formats.hpp"
 #include "tests/check/history/random_history.hpp"
 
 namespace faultline::history::testing {

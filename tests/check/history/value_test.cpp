@@ -3,7 +3,7 @@
 
 #include <catch2/catch.hpp>
 
-#include "check/history/formats.hpp"
+#include "check/history/read/formats.hpp"
 
 namespace faultline::history::testing {
 

@@ -2,5 +2,5 @@
 #include "protocols/words.hpp"
 #include "sim/core/math.hpp"
 #include "faults/plan.hpp"     // bad: include-direction
-#include "tools/report.hpp"    // bad: include-direction
+#include "cli/report.hpp"      // bad: include-direction
 double mean;

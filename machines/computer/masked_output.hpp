@@ -1,0 +1,13 @@
+// masked_output.hpp: applies the run's SecretFilter to what a machine has done.
+#pragma once
+#include "kernel/machine.hpp"
+#include "sim/scenario/machines/secret_filter.hpp"
+
+namespace faultline {
+
+/// Masks all but the packets, which must arrive intact, and the lines, which "forbid" and "ready" must see as they are.
+void mask_events(nodes::MachineOutput&, const SecretFilter&);
+
+nodes::MachineOutput::Text masked_line(nodes::MachineOutput::Text, const SecretFilter&);
+
+}  // namespace faultline

@@ -1,0 +1,57 @@
+#include "machines/group/machine_packets.hpp"
+
+#include "machines/computer/machine_setup.hpp"
+#include "machines/computer/ports.hpp"
+#include "sim/process/context.hpp"
+
+namespace faultline {
+namespace {
+
+void send_packet_as_message(Context& ctx, nodes::Packet packet) {
+  const ProcessId to = process_at_address(packet.to);
+  const auto send_as = [&]<class Message>(Message message) {
+    message.packet = std::move(packet);
+    ctx.send(to, message);
+  };
+  switch (packet.kind) {
+    case nodes::Packet::Kind::Syn:
+      return send_as(IpPacket::Syn{});
+    case nodes::Packet::Kind::SynAck:
+      return send_as(IpPacket::SynAck{});
+    case nodes::Packet::Kind::Data:
+      return send_as(IpPacket::Data{});
+    case nodes::Packet::Kind::Ack:
+      return send_as(IpPacket::Ack{});
+    case nodes::Packet::Kind::Fin:
+      return send_as(IpPacket::Fin{});
+    case nodes::Packet::Kind::Reset:
+      return send_as(IpPacket::Reset{});
+    case nodes::Packet::Kind::Datagram:
+      return send_as(IpPacket::Datagram{});
+    case nodes::Packet::Kind::Unreachable:
+      return send_as(IpPacket::Unreachable{});
+  }
+}
+
+}  // namespace
+
+/// Computing takes no simulated time. So without a limit, a run with a flood would take hours.
+void PacketSender::count(Context& ctx, ComputerOfGroup& computer, ProcessId to) {
+  constexpr std::uint64_t most_in_second = 100'000;
+  if (monotonic_time_of(ctx) - counted_since >= std::chrono::seconds(1)) {
+    counted_since = monotonic_time_of(ctx);
+    packets = 0;
+  }
+  if (++packets == most_in_second) {
+    computer.give_up(ctx, "floods the network with 100,000 packets in a second, so its programs were ended");
+    ctx.report(MachineReport::WasGivenUp{});
+  }
+  computer.destinations.insert(to);
+}
+
+void PacketSender::send(Context& ctx, ComputerOfGroup& computer, nodes::Packet packet) {
+  count(ctx, computer, process_at_address(packet.to));
+  send_packet_as_message(ctx, std::move(packet));
+}
+
+}  // namespace faultline

@@ -1,0 +1,2 @@
+faultline_test(run cli SLOW)
+link_command_line(test_run)

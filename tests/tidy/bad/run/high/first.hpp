@@ -1,0 +1,2 @@
+#include "run/high/second.hpp"
+#include "run/middle/second.hpp"

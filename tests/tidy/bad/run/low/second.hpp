@@ -1,0 +1,2 @@
+#include "run/high/first.hpp"
+#include "explain/text.hpp"  // bad: include-direction
