@@ -1,4 +1,4 @@
-// The module `tools`: the extensions of `run`, and Maelstrom nodes. The build registers its commands.
+// The module `cli`: the extensions of `run`, and Maelstrom nodes. The build registers its commands.
 #include <filesystem>
 
 #include "cli/run/check_regression.hpp"
@@ -14,7 +14,7 @@
 #include "run/sweep/seeds_on_ranks.hpp"
 #include "run/system/modules.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 void show_compiling(const std::string& file, const Console& console) {
@@ -34,7 +34,7 @@ std::shared_ptr<void> announce_compiling(const std::string& /*command*/, const C
 
 }  // namespace
 
-void tools_module(Modules& modules) {
+void cli_module(Modules& modules) {
   modules.catalogs.push_back(know_maelstrom_nodes);
   modules.systems.push_back(std::make_shared<MaelstromSystem>());
   modules.path_resolvers.push_back(find_programs);
@@ -42,7 +42,10 @@ void tools_module(Modules& modules) {
   modules.command_scopes.push_back(announce_compiling);
   modules.run_extensions = {
       .check_regression = check_regression,
-      .make_timeline = [](const Scenario& scenario) { return make_run_timeline(scenario, RunLog::Scope::Outline); },
+      .make_timeline =
+          [](const Scenario& scenario) {
+            return explain::make_run_timeline(scenario, explain::RunLog::Scope::Outline);
+          },
       .is_history_file = is_history_file,
       .write_history = [](const Judge& judge,
                           const std::string& path) { return write_history_file(judge.history(), path); },
@@ -52,4 +55,4 @@ void tools_module(Modules& modules) {
       .stop_actors = stop_actors};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -12,7 +12,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
   list(JOIN calls ", " calls)
   set(made ${PROJECT_BINARY_DIR}/generated/kernel)
   file(CONFIGURE OUTPUT ${made}/handlers.cpp @ONLY CONTENT "// Made by cmake/kernel.cmake.
-#include \"kernel/calls/call.hpp\"\nnamespace faultline::nodes::os {\nHandlers @calls@;\nHandlers all_handlers() {
+#include \"kernel/calls/call.hpp\"\nnamespace faultline::kernel {\nHandlers @calls@;\nHandlers all_handlers() {
   Handlers all;\n  for (const Handlers& some : {@calls@})\n    all.insert(all.end(), some.begin(), some.end());
   return all;\n}\n}\n")
 

@@ -6,5 +6,5 @@ execute_process(COMMAND_ERROR_IS_FATAL ANY
     -o ${made}.so -Wl,-T,${folder}/clock.lds,--hash-style=both,--build-id=none,-soname,linux-vdso.so.1)
 file(READ ${made}.so digits HEX)
 string(REGEX REPLACE "(..)" "\\\\x\\1" bytes ${digits})
-file(WRITE ${made} "// Made by cmake/vdso.cmake.\n#include <string_view>\nnamespace faultline::nodes::os {
+file(WRITE ${made} "// Made by cmake/vdso.cmake.\n#include <string_view>\nnamespace faultline::kernel {
 std::string_view vdso_image() {\n  using namespace std::literals;\n  return \"${bytes}\"sv;\n}\n}\n")

@@ -10,7 +10,7 @@
 
 #include "kernel/machine.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 using namespace std::chrono_literals;
 
@@ -40,4 +40,4 @@ inline void keep_earliest(std::optional<Time>& earliest, std::optional<Time> oth
   if (other && (!earliest || *other < *earliest)) earliest = other;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 #pragma once
 #include <cstdint>
 
-namespace faultline::nodes {
+namespace faultline::kernel {
 
 inline constexpr const char* path_of_channel = "/dev/faultline";
 
@@ -21,4 +21,4 @@ struct ChannelCall {
   std::int64_t timeout = -1;         ///< in nanoseconds; negative for none
 };
 
-}  // namespace faultline::nodes
+}  // namespace faultline::kernel

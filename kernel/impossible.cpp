@@ -6,7 +6,7 @@
 #include "sim/machines/function_coverage.hpp"
 #include "sim/machines/stack_event.hpp"
 
-namespace faultline::nodes {
+namespace faultline::kernel {
 namespace {
 
 constexpr const char* wrong_platform = "machines cannot run: they need Linux on an x86-64 processor";
@@ -86,5 +86,5 @@ const std::string& Machine::why_inexact() const { refuse_platform(); }
 std::vector<Machine::StoppedProcess> Machine::write_cores(const std::string&) { refuse_platform(); }
 std::vector<Machine::StoppedProcess> Machine::detach() { refuse_platform(); }
 
-}  // namespace faultline::nodes
+}  // namespace faultline::kernel
 #endif

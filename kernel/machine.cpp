@@ -19,33 +19,33 @@
 #include "kernel/ptrace/tracer.hpp"
 #include "kernel/snapshot/snapshot.hpp"
 
-namespace faultline::nodes {
+namespace faultline::kernel {
 
 struct Machine::Parts {
   explicit Parts(MachineSetup setup) : kernel(std::move(setup)) {}
 
-  static std::vector<os::Kernel*> kernels_of(const std::vector<Machine*>& machines) {
-    std::vector<os::Kernel*> kernels(machines.size());
+  static std::vector<Kernel*> kernels_of(const std::vector<Machine*>& machines) {
+    std::vector<Kernel*> kernels(machines.size());
     std::ranges::transform(machines, kernels.begin(), [](Machine* machine) { return &machine->parts_->kernel; });
     return kernels;
   }
 
-  os::Kernel kernel;
+  Kernel kernel;
   /// No two real machines have the same clock, and many programs take their seed from it.
-  Duration wall_at_start = kernel.setup.boot_time.value_or(os::first_boot) + kernel.setup.clock_offset +
+  Duration wall_at_start = kernel.setup.boot_time.value_or(first_boot) + kernel.setup.clock_offset +
                            Duration(Draws(Key(kernel.setup.seed, stream("wall clock"))).below(1'000'000));
   Draws& ids_at_boot = kernel.draws(stream("ids at boot"));
   Time given_time{};
   int commands = 0;
-  std::map<int, std::shared_ptr<os::Description>> inputs;  ///< the writing ends of pipes, by command
-  std::shared_ptr<os::Description> prepared_input;         ///< the reading end for the last Command::input
+  std::map<int, std::shared_ptr<Description>> inputs;  ///< the writing ends of pipes, by command
+  std::shared_ptr<Description> prepared_input;         ///< the reading end for the last Command::input
   std::size_t size_of_prepared_input = 0;
-  os::OwnConnections connections{kernel.network->parts()};
+  OwnConnections connections{kernel.network->parts()};
 };
 
-std::optional<std::string> Machine::why_impossible() { return os::Tracer::why_impossible(); }
+std::optional<std::string> Machine::why_impossible() { return Tracer::why_impossible(); }
 
-bool Machine::has_fixed_cpu() { return os::can_present_cpu_profile(); }
+bool Machine::has_fixed_cpu() { return can_present_cpu_profile(); }
 
 Machine::Machine(MachineSetup setup) {
   if (const auto reason = why_impossible()) throw std::runtime_error(*reason);
@@ -58,7 +58,7 @@ Machine::~Machine() {
 }
 
 void Machine::set_time(Time monotonic, Duration wall_ahead) {
-  os::Clocks& clocks = parts_->kernel.clocks;
+  Clocks& clocks = parts_->kernel.clocks;
   parts_->given_time = monotonic;
   clocks.now = std::max(clocks.now, monotonic);
   clocks.wall_offset = parts_->wall_at_start + wall_ahead;
@@ -67,11 +67,11 @@ void Machine::set_time(Time monotonic, Duration wall_ahead) {
 void Machine::set_fast_mode(bool is_on) { parts_->kernel.is_fast = is_on; }
 
 MachineOutput Machine::go_on() {
-  os::Kernel& kernel = parts_->kernel;
+  Kernel& kernel = parts_->kernel;
   parts_->connections.transfer();
   kernel.output.wakes = kernel.scheduler->run(parts_->given_time + std::chrono::microseconds(200));
   parts_->connections.transfer();  // a timer of TCP may have ended one
-  os::note_needed_features(kernel);
+  note_needed_features(kernel);
   if (!kernel.output.events.empty()) kernel.output.wakes = kernel.clocks.now;
   return std::exchange(kernel.output, {});
 }
@@ -81,14 +81,14 @@ void Machine::reseed(std::uint64_t seed) { parts_->kernel.reseed(seed); }
 void Machine::amend(const std::function<void(MachineSetup&)>& change) { change(parts_->kernel.setup); }
 
 int Machine::start(const Command& command) {
-  os::Kernel& kernel = parts_->kernel;
-  os::Process& process = os::start_process(kernel, command);
+  Kernel& kernel = parts_->kernel;
+  Process& process = start_process(kernel, command);
   process.command = parts_->commands++;
   if (command.is_main) kernel.scheduler->tap().add_command(process.command);
   if (command.is_main && kernel.setup.counts_for_coverage)
     kernel.tracer->trap_functions(*kernel.find_thread(process.id));
   if (command.has_input || !command.input.empty()) {
-    os::PipeEnds pipe = os::make_pipe(SIZE_MAX / 2);
+    PipeEnds pipe = make_pipe(SIZE_MAX / 2);
     if (!command.input.empty()) {
       pipe.writing->write(command.input);
       parts_->prepared_input = pipe.reading;
@@ -99,8 +99,8 @@ int Machine::start(const Command& command) {
   } else {
     process.descriptors.add({kernel.files->open(process, "/dev/null", O_RDONLY)});
   }
-  process.descriptors.add({os::make_text_output(kernel, process.command, false, !command.has_input)});
-  process.descriptors.add({os::make_text_output(kernel, process.command, true, true)});
+  process.descriptors.add({make_text_output(kernel, process.command, false, !command.has_input)});
+  process.descriptors.add({make_text_output(kernel, process.command, true, true)});
   return process.command;
 }
 
@@ -144,10 +144,10 @@ void Machine::close_stream(int connection) {
 }
 
 std::size_t Machine::end_connections(const std::function<bool(std::uint32_t)>& is_chosen, bool is_orderly) {
-  const os::Network::Parts& network = parts_->kernel.network->parts();
-  std::vector<std::shared_ptr<os::Connection>> hit;
+  const Network::Parts& network = parts_->kernel.network->parts();
+  std::vector<std::shared_ptr<Connection>> hit;
   for (const auto& [key, connection] : network.connections)
-    if (connection->state == os::Connection::State::Open && !network.is_own(key.peer_address) &&
+    if (connection->state == Connection::State::Open && !network.is_own(key.peer_address) &&
         is_chosen(key.peer_address))
       hit.push_back(connection);
   for (const auto& connection : hit) {
@@ -171,29 +171,29 @@ void Machine::release_syscalls() { parts_->kernel.scheduler->tap().release(); }
 void Machine::kill_programs() {
   std::vector<MachineOutput::Text>& texts = parts_->kernel.output.texts;
   const std::size_t whole_lines = texts.size();
-  os::kill_all_processes(parts_->kernel);
+  kill_all_processes(parts_->kernel);
   for (std::size_t i = whole_lines; i < texts.size(); ++i) texts[i].is_cut = true;
   parts_->inputs.clear();
   parts_->connections.close_all();
 }
 
 void Machine::signal_command(int command, int signal) {
-  os::Kernel& kernel = parts_->kernel;
+  Kernel& kernel = parts_->kernel;
   kernel.signalled_commands.insert(command);
-  for (os::Process& process : kernel.processes)
-    if (process.command == command) kernel.send_signal(process, os::signal_from(kernel.init, signal, SI_USER));
+  for (Process& process : kernel.processes)
+    if (process.command == command) kernel.send_signal(process, signal_from(kernel.init, signal, SI_USER));
 }
 
 std::string Machine::lose_power() {
-  os::Kernel& kernel = parts_->kernel;
-  for (os::Thread& thread : kernel.threads) thread.robust_list = 0;  // without power, nothing can release a mutex
+  Kernel& kernel = parts_->kernel;
+  for (Thread& thread : kernel.threads) thread.robust_list = 0;  // without power, nothing can release a mutex
   kernel.scheduler->tap().forget_failed_syncs();
   kill_programs();
   // So a file with an id from before may name the new process itself, another one, or none.
   kernel.last_id = kernel.setup.first_pid - 1 + static_cast<int>(parts_->ids_at_boot.below(3));
   kernel.network->lose_power();
   kernel.output.packets.clear();
-  kernel.clocks.monotonic_offset = os::Clocks{}.monotonic_offset - kernel.clocks.now.time_since_epoch();
+  kernel.clocks.monotonic_offset = Clocks{}.monotonic_offset - kernel.clocks.now.time_since_epoch();
   return kernel.files->lose_power();
 }
 
@@ -226,7 +226,9 @@ ListenerLoad Machine::load_of_tcp_port(std::uint16_t port) const {
   return parts_->kernel.network->parts().load_of_tcp_port(port);
 }
 bool Machine::needs_ipv6() const { return parts_->kernel.network->parts().needs_ipv6; }
-std::vector<std::string> Machine::activities_of_threads() const { return os::activities_of_threads(parts_->kernel); }
+std::vector<std::string> Machine::activities_of_threads() const {
+  return kernel::activities_of_threads(parts_->kernel);
+}
 std::uint64_t Machine::digest() const { return parts_->kernel.digest; }
 const std::vector<std::string>& Machine::gaps() const { return parts_->kernel.gaps; }
 std::vector<std::string> Machine::absent_calls() const {
@@ -236,24 +238,22 @@ std::vector<std::string> Machine::host_files() const { return parts_->kernel.fil
 std::vector<std::string> Machine::changed_host_files() const { return parts_->kernel.files->changed_host_files(); }
 std::map<std::string, std::uint64_t> Machine::killed_loops() const { return parts_->kernel.killed_loops; }
 bool Machine::is_at_preemption_point() const {
-  return std::ranges::any_of(parts_->kernel.threads, &os::Thread::is_at_preemption_point);
+  return std::ranges::any_of(parts_->kernel.threads, &Thread::is_at_preemption_point);
 }
 std::set<std::pair<std::string, std::string>> Machine::programs() const { return parts_->kernel.files->programs(); }
 std::uint64_t Machine::recorded_stops() const { return parts_->kernel.recorded_stops; }
 void Machine::record_calls(std::vector<CallRecord>* records) { parts_->kernel.scheduler->records = records; }
 
-ForkResult Machine::fork(const std::vector<Machine*>& machines) {
-  return os::fork_machines(Parts::kernels_of(machines));
-}
+ForkResult Machine::fork(const std::vector<Machine*>& machines) { return fork_machines(Parts::kernels_of(machines)); }
 std::uint64_t Machine::memory_bytes(const std::vector<Machine*>& machines) {
-  return os::memory_of_machines(Parts::kernels_of(machines));
+  return memory_of_machines(Parts::kernels_of(machines));
 }
 const std::string& Machine::why_inexact() const { return parts_->kernel.why_inexact; }
 
-std::unique_ptr<CoverageMeter> Machine::measure_coverage() { return os::make_coverage_meter(); }
+std::unique_ptr<CoverageMeter> Machine::measure_coverage() { return make_coverage_meter(); }
 std::vector<Machine::StoppedProcess> Machine::write_cores(const std::string& folder) {
-  return os::write_cores(parts_->kernel, folder);
+  return kernel::write_cores(parts_->kernel, folder);
 }
-std::vector<Machine::StoppedProcess> Machine::detach() { return os::detach(parts_->kernel); }
+std::vector<Machine::StoppedProcess> Machine::detach() { return kernel::detach(parts_->kernel); }
 
-}  // namespace faultline::nodes
+}  // namespace faultline::kernel

@@ -28,7 +28,7 @@ struct SyscallEvent;
 struct SyscallFault;
 }  // namespace faultline
 
-namespace faultline::nodes {
+namespace faultline::kernel {
 
 /// A file of each machine whose lines become MachineOutput::texts. Programs may truncate it, and that does nothing.
 inline constexpr std::string_view path_of_sdk_output = "/dev/antithesis";
@@ -391,4 +391,4 @@ class Machine {
   std::unique_ptr<Parts> parts_;
 };
 
-}  // namespace faultline::nodes
+}  // namespace faultline::kernel

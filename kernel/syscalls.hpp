@@ -8,7 +8,7 @@
 #include <span>
 #include <string_view>
 
-namespace faultline::nodes {
+namespace faultline::kernel {
 
 enum class SyscallSupport : std::uint8_t {
   Full,
@@ -40,4 +40,4 @@ inline const Syscall* find_syscall(long number) {
   return found == all_syscalls().end() ? nullptr : &*found;
 }
 
-}  // namespace faultline::nodes
+}  // namespace faultline::kernel

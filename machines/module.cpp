@@ -1,5 +1,4 @@
 // The module `machines`: registers all that Linux binaries need, so that no other directory has to name it.
-#include "cli/describe/reference_pages.hpp"
 #include "machines/catalog.hpp"
 #include "machines/compose/compose.hpp"
 #include "machines/compose/references.hpp"
@@ -15,7 +14,7 @@
 #include "sim/scenario/machines/project_paths.hpp"
 #include "sim/scenario/machines/shell_variables.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 void machines_module(Modules& modules) {
   modules.catalogs.push_back(know_machines);
@@ -35,4 +34,4 @@ void machines_module(Modules& modules) {
   know_machine_targets();
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

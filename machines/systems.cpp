@@ -2,7 +2,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/sweep/sweep_values.hpp"
 #include "explain/timeline/explainer.hpp"
 #include "explain/timeline/run_timeline.hpp"
 #include "faults/shrinking/scenario_parts.hpp"
@@ -30,7 +29,7 @@
 #include "sim/machines/function_coverage.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 constexpr std::size_t longest_quote = 260;        // fits LastWords::clause()
@@ -51,7 +50,7 @@ class SyscallComparison final : public StepComparison {
 
 class OutputsOfComputers final : public RunOutputs {
  public:
-  OutputsOfComputers(const MachineOptions& options, const Scenario& scenario, const Console& console,
+  OutputsOfComputers(const cli::MachineOptions& options, const Scenario& scenario, const Console& console,
                      ScenarioRunOptions& run)
       : outputs_(options, scenario, console, run) {}
   std::vector<std::string> problems() const override { return outputs_.problems(); }
@@ -74,7 +73,7 @@ class MachineProbe final : public RunProbe {
 /// Explains machines by their logs, disks and client operations, because their states and packets are opaque.
 class MachineExplainer final : public explain::Explainer {
  public:
-  void prepare_log(const Scenario& scenario, RunLog& log) const override {
+  void prepare_log(const Scenario& scenario, explain::RunLog& log) const override {
     log.omit_states();
     if (!log.operations) log.operations.emplace(scenario);
   }
@@ -84,11 +83,12 @@ class MachineExplainer final : public explain::Explainer {
   explain::Timeline list_steps(const explain::Run& run) const override { return explain::list_machine_steps(run); }
   void word_steps(const explain::Run& /*run*/, explain::Timeline& /*steps*/) const override {}
   std::string describe_setup(const explain::Run& run) const override { return explain::describe_machines(run); }
-  violation::Notes find_notes(const violation::ViolatedRun& /*run*/, const Finding& /*violated*/) const override {
+  explain::violation::Notes find_notes(const explain::violation::ViolatedRun& /*run*/,
+                                       const Finding& /*violated*/) const override {
     return {};
   }
-  void extend_page(const MachineNames& names, const RunLog& log, nlohmann::ordered_json& document,
-                   EventColumns& events) const override {
+  void extend_page(const MachineNames& names, const explain::RunLog& log, nlohmann::ordered_json& document,
+                   explain::EventColumns& events) const override {
     document["has"] = {{"states", false}, {"logs", true}, {"packets", true}, {"clientProcesses", true}};
     show_machines(names, log, document, events);
   }
@@ -97,7 +97,7 @@ class MachineExplainer final : public explain::Explainer {
 /// What all Linux binaries share: a run depends on the host's files, CPU and ptrace.
 template <class Base> class OnSimulatedKernel : public Base {
  public:
-  std::optional<std::string> why_host_cannot_run() const override { return nodes::Machine::why_impossible(); }
+  std::optional<std::string> why_host_cannot_run() const override { return kernel::Machine::why_impossible(); }
   std::vector<Problem> find_missing_inputs(const Loaded& loaded) const override {
     return find_missing_machine_inputs(loaded);
   }
@@ -108,7 +108,7 @@ template <class Base> class OnSimulatedKernel : public Base {
   std::unique_ptr<StepComparison> make_step_comparison() const override {
     return std::make_unique<SyscallComparison>();
   }
-  std::unique_ptr<RunOutputs> attach_outputs(const MachineOptions& options, const Scenario& scenario,
+  std::unique_ptr<RunOutputs> attach_outputs(const cli::MachineOptions& options, const Scenario& scenario,
                                              const Console& console, ScenarioRunOptions& run) const override {
     return std::make_unique<OutputsOfComputers>(options, scenario, console, run);
   }
@@ -155,7 +155,7 @@ template <class Base> class OnSimulatedKernel : public Base {
     return variables_of_shell_in(scenario);
   }
   std::optional<std::string> portability_note() const override {
-    if (nodes::Machine::has_fixed_cpu()) return {};
+    if (kernel::Machine::has_fixed_cpu()) return {};
     return std::string(note_about_host_cpu);
   }
   std::string regression_setting(const Scenario& scenario) const override {
@@ -228,10 +228,11 @@ class MachineSystem : public OnSimulatedKernel<SystemUnderTest> {
   std::unique_ptr<RunProbe> make_probe(const Scenario& scenario) const override {
     return std::make_unique<MachineProbe>(scenario);
   }
-  std::shared_ptr<CoverageMeter> measure_coverage() const override { return nodes::Machine::measure_coverage(); }
+  std::shared_ptr<CoverageMeter> measure_coverage() const override { return kernel::Machine::measure_coverage(); }
   std::shared_ptr<RunTimeline> make_timeline(const Scenario& scenario) const override {
     const bool is_short = scenario.expect.verdict == Verdict::Violated && !scenario.host.files.empty();  // as saved
-    return make_run_timeline(scenario, is_short ? RunLog::Scope::Events : RunLog::Scope::Outline);
+    return explain::make_run_timeline(scenario,
+                                      is_short ? explain::RunLog::Scope::Events : explain::RunLog::Scope::Outline);
   }
 
   SystemWords words() const override {
@@ -277,7 +278,7 @@ class MpiJobSystem final : public MachineSystem {
   bool recognizes_names(const MachineNames& /*names*/) const override { return false; }
   /// The messages of MPI can be read, so the timeline keeps them.
   std::shared_ptr<RunTimeline> make_timeline(const Scenario& scenario) const override {
-    return make_run_timeline(scenario, RunLog::Scope::Events);
+    return explain::make_run_timeline(scenario, explain::RunLog::Scope::Events);
   }
   SystemWords words() const override {
     SystemWords words = MachineSystem::words();
@@ -294,4 +295,4 @@ std::vector<std::shared_ptr<const SystemUnderTest>> make_linux_systems() {
   return {std::make_shared<NativeNodeSystem>(), std::make_shared<MachineSystem>(), std::make_shared<MpiJobSystem>()};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -5,9 +5,9 @@
 
 #include "run/system/system_under_test.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Maelstrom nodes that are Linux binaries, groups of machines, and MPI jobs.
 std::vector<std::shared_ptr<const SystemUnderTest>> make_linux_systems();
 
-}  // namespace faultline::tools
+}  // namespace faultline

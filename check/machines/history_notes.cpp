@@ -30,7 +30,7 @@ bool has_member_in_any_syntax(const std::string& line, const std::string& name) 
 /// It does not parse the line, so that an event with a wrong syntax, or behind the prefix of a logger, is an error. A
 /// shell with -x shows its commands behind a plus.
 bool is_history_line(std::string_view line) {
-  line = nodes::without_blanks_around(line);
+  line = without_blanks_around(line);
   if (!line.starts_with('{') && (!line.ends_with('}') || line.starts_with('+') || line.find('{') == line.npos))
     return false;
   std::string lower(line);

@@ -12,7 +12,7 @@
 #include "run/load/scenario_warnings.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 using nlohmann::ordered_json;
 
@@ -68,7 +68,7 @@ int Check::run(Console& console) {
                            {"column", p.column},
                            {"pointer", p.pointer},
                            {"message", p.message}});
-      all.push_back({{"version", json_output_version},
+      all.push_back({{"version", explain::json_output_version},
                      {"file", file_name(file)},
                      {"ok", !problems},
                      {"problems", std::move(found)}});
@@ -88,4 +88,4 @@ int Check::run(Console& console) {
 
 std::unique_ptr<Command> check_command() { return std::make_unique<Check>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -12,7 +12,7 @@
 #include "run/console/console.hpp"
 #include "run/console/usage.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// The section of the help that lists a command. Sections have this order, and a section lists its commands by name.
 enum class Topic : std::uint8_t { Run, Explain, FindBugs, Catalogue };
@@ -46,4 +46,4 @@ class Command {
 /// All commands: one for each file of tools/command and machines/command (cmake/modules.cmake).
 std::vector<std::unique_ptr<Command>> all_commands();
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -16,7 +16,7 @@
 #include "sim/core/words.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 const char* const usual_exit_codes =
     "  0  the result matches the scenario's \"expect\"\n"
@@ -278,4 +278,4 @@ std::vector<CommandWords> command_words() {
   return all;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -8,7 +8,7 @@
 
 #include "cli/command_line/command.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 class CommandLine {
  public:
@@ -61,4 +61,4 @@ struct CommandWords {
 };
 std::vector<CommandWords> command_words();
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

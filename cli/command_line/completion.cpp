@@ -5,7 +5,7 @@
 
 #include "cli/command_line/command_line.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using Declared = Options::Declared;
@@ -129,4 +129,4 @@ void print_completions(const Entries& entries, const std::vector<std::string>& w
   if (const Declared* argument = find_argument(*at.command, at.arguments)) printer.offer(argument->value);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -5,7 +5,7 @@
 
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 class Help final : public CLI::Formatter {
@@ -13,8 +13,8 @@ class Help final : public CLI::Formatter {
     std::ostringstream out;
     const Console console{out, out};
     out << app->get_description() << ".\n\nusage: " << name;
-    Table arguments, options;
-    std::vector<std::pair<std::string, Table>> sections;
+    ConsoleTable arguments, options;
+    std::vector<std::pair<std::string, ConsoleTable>> sections;
     for (const CLI::Option* option : app->get_options()) {
       if (!option->get_positional()) {
         std::string spelling = option->get_name(false, true);
@@ -48,4 +48,4 @@ class Help final : public CLI::Formatter {
 
 std::shared_ptr<CLI::FormatterBase> help_formatter() { return std::make_shared<Help>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

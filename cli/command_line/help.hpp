@@ -6,9 +6,9 @@ namespace CLI {
 class FormatterBase;
 }
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Prints the summary, the usage, tables of commands, arguments and options, and the footer.
 std::shared_ptr<CLI::FormatterBase> help_formatter();
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -5,7 +5,7 @@
 
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 static bool is_error(const TestCase& test) {
   return test.code == bad_input || test.code == own_failure || test.lacks_memory;
@@ -39,4 +39,4 @@ std::string junit_report(const std::string& suite, const std::vector<TestCase>& 
   return xml + "</testsuite>\n";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

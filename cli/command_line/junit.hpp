@@ -5,7 +5,7 @@
 
 #include "run/console/usage.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// A test of the report: a scenario, or a failure that `fuzz` has found.
 struct TestCase {
@@ -21,4 +21,4 @@ struct TestCase {
 /// `suite` is the name of the whole, such as "faultline run".
 std::string junit_report(const std::string& suite, const std::vector<TestCase>&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -4,7 +4,7 @@
 
 #include "cli/command_line/command_line.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// `text` as man(7) needs it: a plain hyphen, no escapes, and no line that begins with a request.
@@ -88,4 +88,4 @@ A non-empty value disables coloured output.
 )";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

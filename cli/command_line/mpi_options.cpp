@@ -17,7 +17,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// The names of the libraries that an executable needs, and the imports of a script, are near its beginning.
@@ -138,4 +138,4 @@ std::string MpiOptions::command_line(const std::string& others) const {
   return text;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

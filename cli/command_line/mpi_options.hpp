@@ -3,7 +3,7 @@
 #include "cli/command_line/options.hpp"
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 struct MpiOptions {
   std::optional<std::uint64_t> ranks{};
@@ -25,4 +25,4 @@ struct MpiOptions {
   std::string command_line(const std::string& others) const;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -4,9 +4,9 @@
 
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// For --json. It has the key "error" with the sentence `why`, and no key "verdict".
 std::string no_verdict_json(const Loaded&, const std::string& why);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -7,7 +7,7 @@
 #include "sim/core/units.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 void check_word(const std::string& name, const Argument& value, const std::string& typed) {
@@ -135,4 +135,4 @@ void add_time_limit_option(Options& options, std::optional<Duration>& time, cons
                      (without_limit.empty() ? "" : ". Default: " + without_limit));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -15,7 +15,7 @@ namespace CLI {
 class App;
 }
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// The form of an argument or of an option's value. Shell completion offers what fits.
 struct Argument {
@@ -113,4 +113,4 @@ void add_set_option(Options&, std::vector<std::string>&);
 /// `without_limit` ends the help text, if a command has a default.
 void add_time_limit_option(Options&, std::optional<Duration>&, const std::string& without_limit = {});
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -5,7 +5,7 @@
 
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// A fixed seed makes every run send the same requests, and a few examples of each operation keep a run cheap.
@@ -50,4 +50,4 @@ void SuiteOptions::add_setting(const std::string& file, std::vector<std::string>
               "machines.test-suite=" + group.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

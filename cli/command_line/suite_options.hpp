@@ -2,7 +2,7 @@
 #pragma once
 #include "cli/command_line/options.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 struct SuiteOptions {
   std::string command{}, openapi{}, url{};
@@ -12,4 +12,4 @@ struct SuiteOptions {
   void add_setting(const std::string& file, std::vector<std::string>& sets) const;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

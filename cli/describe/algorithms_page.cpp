@@ -7,7 +7,7 @@
 #include "cli/describe/algorithms_page.hpp"
 #include "cli/describe/descriptions.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 std::string checks_of(std::span<const Property> properties) {
@@ -59,4 +59,4 @@ void print_algorithms(std::ostream& out) {
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

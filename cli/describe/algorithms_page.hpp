@@ -2,9 +2,9 @@
 #pragma once
 #include <iosfwd>
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Prints every port with its algorithms as Markdown.
 void print_algorithms(std::ostream&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -17,7 +17,7 @@
 #include "run/sweep/values.hpp"
 #include "run/system/modules.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using nlohmann::ordered_json;
@@ -194,9 +194,9 @@ class Describe final : public Command {
       complain(absent.empty() ? "unknown name \"" + name + "\"" + suggestion(name) : absent, console);
       return bad_input;
     }
-    ordered_json about{{"version", json_output_version}};
+    ordered_json about{{"version", explain::json_output_version}};
     about.update(found->about);
-    if (json_) console.out << json_document(about) << '\n';
+    if (json_) console.out << explain::json_document(about) << '\n';
     else found->print(about, console);
     return as_expected;
   }
@@ -210,4 +210,4 @@ class Describe final : public Command {
 
 std::unique_ptr<Command> describe_command() { return std::make_unique<Describe>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -7,7 +7,7 @@
 
 #include "cli/command_line/command_line.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 std::string with_full_stop(const std::string& text) { return text.ends_with('.') ? text : text + "."; }
@@ -78,4 +78,4 @@ void print_commands_page(std::ostream& out) {
   for (const CommandLine::Entry& entry : line.entries()) print_command_section(entry, out);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

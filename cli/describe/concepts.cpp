@@ -2,7 +2,7 @@
 
 #include "cli/describe/name_search.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 const std::vector<Concept>& concepts() {
   static const std::vector<Concept> all{
@@ -76,4 +76,4 @@ const Concept* find_concept(std::string_view name) {
   return nullptr;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

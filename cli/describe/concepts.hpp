@@ -3,7 +3,7 @@
 #include <string_view>
 #include <vector>
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 struct Concept {
   std::vector<std::string_view> names;  ///< the usual one first
@@ -15,4 +15,4 @@ const std::vector<Concept>& concepts();
 /// Ignores case, spaces and punctuation. Returns null for an unknown name.
 const Concept* find_concept(std::string_view name);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

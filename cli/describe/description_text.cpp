@@ -7,7 +7,7 @@
 
 #include "sim/process/formula.hpp"
 
-namespace faultline::tools::description_text {
+namespace faultline::cli::description_text {
 namespace {
 
 using nlohmann::ordered_json;
@@ -53,7 +53,7 @@ std::string joined(const ordered_json& words, const char* between) {
 void print_guarantees(const char* what, const ordered_json& properties, const Console& console) {
   if (properties.empty()) return;
   console.heading(what);
-  Table table;
+  ConsoleTable table;
   for (const auto& p : properties)
     table.row({{word(p, "label")}, {word(p, "check"), Style::Bold}, {word(p, "kind"), Style::Dim}, {word(p, "text")}});
   table.print(console);
@@ -64,7 +64,7 @@ void print_algorithm(const ordered_json& about, const Console& console) {
               << word(about, "source") << ")\n\n";
   paragraph(word(about, "summary"), console);
   console.out << '\n';
-  Table facts;
+  ConsoleTable facts;
   const auto fact = [&](const char* name, const std::string& text) {
     if (!text.empty()) facts.row({{name, Style::Dim}, {text}});
   };
@@ -85,7 +85,7 @@ void print_algorithm(const ordered_json& about, const Console& console) {
   print_guarantees("Additional guarantees", about["own_properties"], console);
   if (!about["uses"].empty()) {
     console.heading("Uses");
-    Table table;
+    ConsoleTable table;
     for (const auto& part : about["uses"]) {
       const std::string by_default = word(part, "default");
       std::string choice = by_default.empty() ? "to be chosen among " + joined(part["choices"]) : by_default;
@@ -101,7 +101,7 @@ void print_algorithm(const ordered_json& about, const Console& console) {
   }
   if (!about["parameters"].empty()) {
     console.heading("Parameters");
-    Table table;
+    ConsoleTable table;
     for (const auto& p : about["parameters"])
       table.row({{word(p, "name"), Style::Bold}, {word(p, "default")}, {word(p, "text")}});
     table.print(console);
@@ -117,7 +117,7 @@ void print_parameter(const ordered_json& about, const Console& console) {
   console.out << console.paint(Style::Bold, name) << ": a parameter of " << name.substr(0, name.find('.')) << "\n\n";
   paragraph(word(about, "text"), console);
   console.out << '\n';
-  Table facts;
+  ConsoleTable facts;
   facts.row({{"default", Style::Dim}, {by_default}});
   facts.row({{"allowed", Style::Dim}, {word(about, "allowed")}});
   facts.row({{"in a scenario", Style::Dim}, {"\"parameters\": {\"" + name + "\": " + by_default + "}"}});
@@ -129,7 +129,7 @@ void print_port(const ordered_json& about, const Console& console) {
   console.out << console.paint(Style::Bold, word(about, "name")) << ": a port (" << word(about, "source") << ")\n\n";
   paragraph(word(about, "summary"), console);
   console.out << '\n';
-  Table facts;
+  ConsoleTable facts;
   const auto fact = [&](const char* name, const std::string& text) {
     if (!text.empty()) facts.row({{name, Style::Dim}, {text}});
   };
@@ -143,7 +143,7 @@ void print_port(const ordered_json& about, const Console& console) {
 
 void print_property(const ordered_json& about, const Console& console) {
   console.out << console.paint(Style::Bold, word(about, "name")) << ": a property\n\n";
-  Table table;
+  ConsoleTable table;
   for (const auto& port : about["ports"])
     table.row({{word(port, "label")},
                {word(port, "port"), Style::Bold},
@@ -158,7 +158,7 @@ void print_fault(const ordered_json& about, const Console& console) {
   console.out << console.paint(Style::Bold, word(about, "name")) << ": a fault\n\n";
   paragraph(word(about, "summary"), console);
   console.heading("Keys");
-  Table table;
+  ConsoleTable table;
   for (const auto& member : about["members"])
     table.row({{word(member, "name"), Style::Bold},
                {word(member, "allowed")},
@@ -189,7 +189,7 @@ void print_key(const ordered_json& about, const Console& console) {
     if (path.empty()) paragraph("The file is JSON. It may have comments, which begin with //.", console);
     if (!place["members"].empty()) {
       console.heading("Keys");
-      Table table;
+      ConsoleTable table;
       for (const auto& member : place["members"])
         table.row({{word(member, "name"), Style::Bold},
                    {member["required"] ? "required" : "", Style::Dim},
@@ -222,4 +222,4 @@ void print_concept(const ordered_json& about, const Console& console) {
   console.out << "\n  " << word(about, "command") << "\n\n  See " << word(about, "page") << ".\n";
 }
 
-}  // namespace faultline::tools::description_text
+}  // namespace faultline::cli::description_text

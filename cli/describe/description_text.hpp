@@ -5,7 +5,7 @@
 
 #include "run/console/console.hpp"
 
-namespace faultline::tools::description_text {
+namespace faultline::cli::description_text {
 
 /// The string under this key.
 std::string word(const nlohmann::ordered_json& object, const char* key);
@@ -22,4 +22,4 @@ void print_scenario(const nlohmann::ordered_json& about, const Console&);
 void print_value(const nlohmann::ordered_json& about, const Console&);
 void print_concept(const nlohmann::ordered_json& about, const Console&);
 
-}  // namespace faultline::tools::description_text
+}  // namespace faultline::cli::description_text

@@ -16,7 +16,7 @@
 #include "sim/fault/kill.hpp"
 #include "sim/process/default_algorithm.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 using nlohmann::ordered_json;
 
@@ -392,4 +392,4 @@ std::vector<KnownScenario> known_scenarios() {
   return all;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -8,7 +8,7 @@
 #include "run/console/console.hpp"
 #include "sim/process/algorithm_info.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 // Each function returns a JSON object. `describe --json` prints it, and `describe` makes a page of it.
 
@@ -44,4 +44,4 @@ std::vector<KnownScenario> known_scenarios();
 /// A sentence for each assumption.
 std::vector<std::string> in_words(Needs);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

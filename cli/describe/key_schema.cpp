@@ -5,7 +5,7 @@
 
 #include "sim/scenario/file/machine_keys.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 using nlohmann::ordered_json;
 
@@ -198,4 +198,4 @@ ordered_json schema_of_keys() {
   return schema;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

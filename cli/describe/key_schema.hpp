@@ -2,9 +2,9 @@
 #pragma once
 #include <nlohmann/json.hpp>
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// The schema without the fault types and the names in the catalog.
 nlohmann::ordered_json schema_of_keys();
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -5,7 +5,7 @@
 
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 std::string code(const std::string& text) { return "`" + text + "`"; }
@@ -89,4 +89,4 @@ void print_matrix(std::span<const MatrixCell> cells, std::size_t rows, std::ostr
   for (const MatrixCell& cell : cells) out << matrix_row(cell) << '\n';
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

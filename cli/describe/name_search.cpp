@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <ostream>
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using SearchWords = std::vector<std::string>;
@@ -149,7 +149,7 @@ std::string say_absent(std::string_view name) {
 }
 
 void print_matches(const std::vector<const Algorithm*>& algorithms, const Console& console) {
-  Table table;
+  ConsoleTable table;
   for (const Algorithm* algorithm : algorithms) {
     const About& about = algorithm->about;
     std::string text = std::string(about.title) + " (" + std::string(about.source) + ")";
@@ -160,4 +160,4 @@ void print_matches(const std::vector<const Algorithm*>& algorithms, const Consol
   console.out << "\n`faultline describe NAME` explains each.\n";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -7,7 +7,7 @@
 #include "run/console/console.hpp"
 #include "sim/process/algorithm_info.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Are these the same name, apart from case, blanks and punctuation? So "two-phase commit" is "TwoPhaseCommit".
 bool is_same_name(std::string_view a, std::string_view b);
@@ -32,4 +32,4 @@ std::string say_absent(std::string_view name);
 /// Prints a row for each algorithm: its name, its title with its source, and its other names.
 void print_matches(const std::vector<const Algorithm*>&, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

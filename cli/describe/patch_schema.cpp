@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using nlohmann::ordered_json;
@@ -107,4 +107,4 @@ void allow_patches(ordered_json& schema) {
   schema["definitions"] = patches.definitions();
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -12,7 +12,7 @@
 #include "run/console/console.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 namespace {
 
@@ -351,4 +351,4 @@ void print_faults_page(std::ostream& out) {
   for (const SchemaNode& kind : kinds) print_fault_section(kind, tables, out);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

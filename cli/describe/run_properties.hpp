@@ -4,7 +4,7 @@
 
 #include "sim/process/algorithm_info.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Describes `checks_of_any_run` (faults/workers/trial.hpp) and the two kinds of assertion. ALL1 is
 /// `progress_property`.
@@ -22,4 +22,4 @@ inline constexpr std::array properties_of_any_run{
              "The condition of each `always` assertion is true when evaluated."},
     Property{"ALL8", "UNREACHABLE", PropertyKind::Safety, "No `unreachable` assertion is reached."}};
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

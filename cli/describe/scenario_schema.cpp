@@ -13,7 +13,7 @@
 #include "sim/scenario/file/keys.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 using nlohmann::ordered_json;
 
@@ -184,4 +184,4 @@ std::string scenario_schema() {
   return json_text::pretty(std::get<json_text::Document>(json_text::parse(text)).root());
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -2,7 +2,7 @@
 #pragma once
 #include <string>
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// The schema, as `faultline describe --schema` prints it. Its form is schema_of_keys(). The kinds of
 /// fault and the names of algorithms, ports, parameters, requests, commands, messages and properties are those of this
@@ -14,4 +14,4 @@ std::string complete_scenario_schema();
 /// The part of the schema that describes the kinds of fault: a JSON array with one schema for each kind.
 std::string fault_schemas();
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -6,7 +6,7 @@
 #include "run/single/stored_run.hpp"
 #include "run/trace/live_names.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// Completes both runs or none, because a replay has events that recordings do not have.
@@ -60,8 +60,8 @@ class Diff final : public Command {
       return bad_input;
     }
     const LiveNames live;
-    const TraceDiff difference = compare(a, b, live);
-    print(difference, a, b, live, console.out, context_);
+    const explain::TraceDiff difference = explain::compare(a, b, live);
+    explain::print(difference, a, b, live, console.out, context_);
     if (!difference.whole) return bad_input;
     return difference.same_records() ? as_expected : not_expected;
   }
@@ -75,4 +75,4 @@ class Diff final : public Command {
 
 std::unique_ptr<Command> diff_command() { return std::make_unique<Diff>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

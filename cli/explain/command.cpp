@@ -17,7 +17,7 @@
 #include "sim/engine/machine_cannot_start.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 class Explain final : public Command {
@@ -121,4 +121,4 @@ class Explain final : public Command {
 
 std::unique_ptr<Command> explain_command() { return std::make_unique<Explain>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -34,7 +34,7 @@
 #include "sim/scenario/file/version.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 bool needs_blind_schedule(const Loaded& loaded) {
@@ -262,7 +262,7 @@ int Explore::search(const Loaded& scenario, Console& console) {
   Exploration result = explore(scenario.scenario, options);
   confirm_with_shorter_schedule(result);
   console.show_progress("");
-  const std::string title = title_text(scenario);
+  const std::string title = explain::title_text(scenario);
   const bool is_kept =
       !result.violation || keep(with_way(result, title), title + "-" + result.violation->check, console);
   if (json_) console.out << exploration_json(options, result, written_) << '\n';
@@ -285,7 +285,7 @@ int Explore::search_near(const Loaded& scenario, Console& console) {
       try_near_runs(scenario.scenario, {number(changes_), number(crashes_ ? crashes_ : restarts_), number(restarts_),
                                         number(losses_), go_on, spared(scenario.scenario), from});
   console.show_progress("");
-  const std::string title = title_text(scenario);
+  const std::string title = explain::title_text(scenario);
   if (near.violation) {
     near.scenario.name = title + " violates " + near.violation->check;
     near.scenario.about = "`faultline explore --changes` has found this run: " + near.violation->text;
@@ -316,7 +316,7 @@ int Explore::prevent(const Loaded& scenario, Console& console) {
   };
   const auto found = faultline::prevent(scenario.scenario, prevent_, !no_luck_, go_on);
   console.show_progress("");
-  const std::string title = title_text(scenario);
+  const std::string title = explain::title_text(scenario);
   if (!found) {
     console.out << "inconclusive: the adversary found no schedule that prevents " << prevent_
                 << ". It does not try all schedules; `explore` without --prevent does.\n";
@@ -339,8 +339,8 @@ int Explore::calculate_chances(const Loaded& scenario, Console& console) const {
     console.show_progress(grouped(states) + " states");
     return may_go_on(console);
   };
-  console.out << console.paint(Style::Bold, title_text(scenario)) << ": " << processes_text(scenario.scenario)
-              << ", the worst schedule\n\n";
+  console.out << console.paint(Style::Bold, explain::title_text(scenario)) << ": "
+              << explain::processes_text(scenario.scenario) << ", the worst schedule\n\n";
   if (needs_blind_schedule(scenario))
     console.out << "  This schedule sees each coin that is released. Termination is not guaranteed in that case.\n";
   for (std::uint32_t rounds = 1; rounds <= *rounds_; ++rounds) {
@@ -369,4 +369,4 @@ bool Explore::keep(const Scenario& s, const std::string& name, Console& console)
 
 std::unique_ptr<Command> explore_command() { return std::make_unique<Explore>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -18,7 +18,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using nlohmann::ordered_json;
@@ -26,7 +26,7 @@ using nlohmann::ordered_json;
 constexpr std::size_t longest_label_in_way = 240;
 
 std::string label(std::uint32_t type, std::string_view body) {
-  return payload_in_story(without_envelopes({type, body}), longest_label_in_way);
+  return explain::payload_in_story(explain::without_envelopes({type, body}), longest_label_in_way);
 }
 
 /// A message is shown without the envelope of a link that adds nothing.
@@ -50,7 +50,7 @@ std::string sentence(const ExploredEvent& e) {
     case ExploredEvent::Kind::Lie:
       return name(e.from) + " sends a Byzantine message to " + who + ": " + message_text(e);
     case ExploredEvent::Kind::Timer:
-      return who + " fires timer " + timer_in_story({e.type, e.body}, longest_label_in_way);
+      return who + " fires timer " + explain::timer_in_story({e.type, e.body}, longest_label_in_way);
     case ExploredEvent::Kind::Crash:
       return who + " crashes";
     case ExploredEvent::Kind::Restart:
@@ -88,7 +88,7 @@ std::string numbered(const std::vector<ExploredEvent>& events) {
 }
 
 void print_events(std::span<const ExploredEvent> events, std::size_t number, const Console& console) {
-  Table table;
+  ConsoleTable table;
   for (const ExploredEvent& event : events) {
     if (!is_worth_telling(event)) continue;
     table.row({{std::to_string(++number), Style::Dim, true}, {sentence(event)}});
@@ -230,7 +230,7 @@ void print_paragraph(const std::string& text, const Console& console) {
 
 void print_violation(const Finding& violation, const Scenario& way, const std::string& file, const Console& console) {
   print_paragraph(violation.check + ": " + readable(violation.text), console);
-  for (const std::string& note : notes_of_schedule(way, violation)) print_paragraph(note, console);
+  for (const std::string& note : explain::notes_of_schedule(way, violation)) print_paragraph(note, console);
   if (!file.empty()) console.out << "  " << console.paint(Style::Bold, console.command_for(file)) << '\n';
   console.out << '\n' << console.paint(Style::Bad, "violated") << ": " << violation.check << '\n';
 }
@@ -241,8 +241,8 @@ bool is_ok(const Exploration& e) { return e.is_ok(); }
 
 void print_exploration(const Loaded& loaded, const ExploreOptions& options, const Exploration& e,
                        const std::string& file, const Console& console) {
-  console.out << console.paint(Style::Bold, title_text(loaded)) << ": " << processes_text(loaded.scenario)
-              << ", every schedule with " << budget_text(options) << '\n';
+  console.out << console.paint(Style::Bold, explain::title_text(loaded)) << ": "
+              << explain::processes_text(loaded.scenario) << ", every schedule with " << budget_text(options) << '\n';
   console.heading("States");
   print_paragraph(grouped(e.states) + ", " + coverage(e), console);
   // The starts do not count, and the states behind --depth were not judged.
@@ -269,7 +269,7 @@ void print_exploration(const Loaded& loaded, const ExploreOptions& options, cons
     return print_violation(*e.violation, *e.scenario, file, console);
   }
   console.heading("Properties");
-  Table table;
+  ConsoleTable table;
   bool is_open = false;
   for (const auto& [check, _] : e.judged) {
     const std::string verdict(e.verdict_on(check));
@@ -283,8 +283,8 @@ void print_exploration(const Loaded& loaded, const ExploreOptions& options, cons
 
 void print_near_runs(const Loaded& loaded, std::uint32_t changes, const NearRuns& near, const std::string& file,
                      const Console& console) {
-  console.out << console.paint(Style::Bold, title_text(loaded)) << ": " << counted(near.runs, "run") << " with at most "
-              << counted(changes, "change") << '\n';
+  console.out << console.paint(Style::Bold, explain::title_text(loaded)) << ": " << counted(near.runs, "run")
+              << " with at most " << counted(changes, "change") << '\n';
   if (near.not_synchronous)
     console.out << "  not checked, because they were not synchronous: " << grouped(near.not_synchronous) << '\n';
   if (near.inconclusive) console.out << "  inconclusive: " << grouped(near.inconclusive) << '\n';
@@ -304,7 +304,7 @@ void print_near_runs(const Loaded& loaded, std::uint32_t changes, const NearRuns
 }
 
 std::string exploration_json(const ExploreOptions& options, const Exploration& e, const std::string& file) {
-  ordered_json out = {{"version", json_output_version},
+  ordered_json out = {{"version", explain::json_output_version},
                       {"verdict", e.violation ? "violated"
                                   : is_ok(e)  ? "ok"
                                               : "inconclusive"},
@@ -335,7 +335,7 @@ std::string exploration_json(const ExploreOptions& options, const Exploration& e
   }
   if (!e.old_search.empty()) out["old_search"] = e.old_search;
   if (e.rests_on_trust) out["rests_on_trust"] = true;
-  return json_document(out);
+  return explain::json_document(out);
 }
 
 void print_prevention(const Prevention& p, const std::string& property, const std::string& file,
@@ -379,7 +379,7 @@ Scenario with_way(const Exploration& e, const std::string& title) {
     s.about += "\nThe events from number " + std::to_string(count_told(e.events, *e.repeats_from) + 1) + " on repeat.";
   if (e.has_shorter_schedule) s.about += std::string("\n") + of_shorter_schedule;
   s.about += "\nSo " + e.violation->check + " is violated: " + readable(e.violation->text);
-  for (const std::string& note : notes_of_schedule(*e.scenario, *e.violation)) s.about += "\n" + note;
+  for (const std::string& note : explain::notes_of_schedule(*e.scenario, *e.violation)) s.about += "\n" + note;
   return s;
 }
 
@@ -393,4 +393,4 @@ Scenario with_way(const Prevention& p, const std::string& title, const std::stri
   return s;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -5,7 +5,7 @@
 #include "run/console/console.hpp"
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// `file` has the scenario of the violation; empty: there is none.
 void print_exploration(const Loaded&, const ExploreOptions&, const Exploration&, const std::string& file,
@@ -22,4 +22,4 @@ Scenario with_way(const Prevention&, const std::string& title, const std::string
 bool is_ok(const Exploration&);
 void print_near_runs(const Loaded&, std::uint32_t changes, const NearRuns&, const std::string& file, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -13,20 +13,20 @@
 #include "sim/core/output_file.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// Writes the trace in `format`. Returns why that is impossible, if it is.
 std::optional<std::string> write(const Trace& trace, const std::string& format, std::ostream& out) {
   const LiveNames live;
-  if (format == "jsonl") export_jsonl(trace, live, out);
-  else if (format == "events") export_events(trace, live, out);
-  else if (format == "shiviz") export_shiviz(trace, live, out);
-  else if (format == "perfetto") export_perfetto(trace, live, out);
-  else if (format == "mermaid") export_mermaid(trace, live, out);
+  if (format == "jsonl") explain::export_jsonl(trace, live, out);
+  else if (format == "events") explain::export_events(trace, live, out);
+  else if (format == "shiviz") explain::export_shiviz(trace, live, out);
+  else if (format == "perfetto") explain::export_perfetto(trace, live, out);
+  else if (format == "mermaid") explain::export_mermaid(trace, live, out);
   else if (modules().exporters.contains(format)) return modules().exporters.at(format)(trace, out);
-  else if (format == "tla") return export_tla(trace, live, out);
-  else return export_scenario(trace, out);
+  else if (format == "tla") return explain::export_tla(trace, live, out);
+  else return explain::export_scenario(trace, out);
   return std::nullopt;
 }
 
@@ -87,7 +87,7 @@ std::optional<std::string> Export::save(const Trace& trace) const {
     return out_ + " is unchanged, because the trace is incomplete; give --out a new file to get the intact part";
   if (format_ == "scenario") {
     std::ostringstream text;
-    const auto problem = export_scenario(trace, text);
+    const auto problem = explain::export_scenario(trace, text);
     return problem ? problem : write_scenario_file(out_, text.str());
   }
   OutputFile file(out_);
@@ -128,4 +128,4 @@ int Export::run(Console& console) {
 
 std::unique_ptr<Command> export_command() { return std::make_unique<Export>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

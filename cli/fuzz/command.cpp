@@ -3,7 +3,7 @@
 
 #include "cli/command_line/command.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 class Fuzz final : public Command {
@@ -49,4 +49,4 @@ class Fuzz final : public Command {
 
 std::unique_ptr<Command> fuzz_command() { return std::make_unique<Fuzz>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

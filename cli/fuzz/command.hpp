@@ -11,7 +11,7 @@
 #include "faults/search/campaign.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 struct FuzzArguments {
   std::string target;    ///< an algorithm, a scenario file, or a WebAssembly program
@@ -53,4 +53,4 @@ void check_usage(const FuzzArguments&);
 /// Runs the campaign, makes failures smaller, writes their scenarios, and prints the report. Returns an ExitCode.
 int fuzz(const FuzzArguments&, Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

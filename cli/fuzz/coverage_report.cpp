@@ -10,7 +10,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using CoveredFunctions = std::vector<const CoveredFunction*>;
@@ -54,7 +54,7 @@ void print_binary_coverage(const CoveredBinary& binary, const Console& console) 
               << printable(binary.name) << '\n';
   std::ranges::stable_sort(rows, std::greater{},
                            [](const Row& row) { return std::min(row.entered, row.all - row.entered); });
-  Table table;
+  ConsoleTable table;
   for (const Row& row : std::span(rows).first(std::min(rows.size(), most_rows)))
     table.row({{grouped(row.entered), Style::Plain, true}, {"of " + grouped(row.all)}, {printable(row.unit)}});
   table.print(console);
@@ -118,4 +118,4 @@ bool lacks_lines_for_lcov(const std::vector<CoveredBinary>& binaries, const std:
   return is_name_of_lcov_file(file) && lcov_text(binaries).empty();
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -3,7 +3,7 @@
 #include "run/console/console.hpp"
 #include "sim/machines/function_coverage.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Each binary with its least covered packages or source files.
 void print_coverage(const std::vector<CoveredBinary>&, const Console&);
@@ -12,4 +12,4 @@ std::string coverage_file_text(const std::vector<CoveredBinary>&, const std::str
 /// Whether that tracefile would be empty.
 bool lacks_lines_for_lcov(const std::vector<CoveredBinary>&, const std::string& file);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

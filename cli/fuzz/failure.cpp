@@ -11,7 +11,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 bool has_schedule(const Scenario& s, const Console& console) {
   if (s.schedule.empty()) return false;
@@ -45,8 +45,8 @@ std::string plain_name(const std::string& text) {
 
 std::string size_text(const Shrunk& s) {
   const std::string requests = counted(s.scenario.workload.size(), "request");
-  std::string text = count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault") + ", " +
-                     system_of(s.scenario).load_text(s.scenario).value_or(requests);
+  std::string text = explain::count_of_processes_text(s.scenario) + ", " + counted(s.scenario.faults.size(), "fault") +
+                     ", " + system_of(s.scenario).load_text(s.scenario).value_or(requests);
   if (s.events_before > 0)  // otherwise the first run was interrupted
     text += ", " + grouped(s.events_after) + " of " + counted(s.events_before, "event");
   return text + (s.finished ? "" : " (and could be smaller: shrinking ended before it was done)");
@@ -81,4 +81,4 @@ bool are_properties(const std::vector<std::string>& names, const Console& consol
   return true;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

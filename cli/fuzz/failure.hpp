@@ -7,7 +7,7 @@
 #include "run/console/console.hpp"
 #include "run/files/write_or_complain.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// The scenario with the facts of this host, and of these files of it.
 Scenario with_host(Scenario, const std::vector<std::string>& host_files);
@@ -29,4 +29,4 @@ bool are_properties(const std::vector<std::string>& names, const Console&);
 /// The text as part of a file name: "Raft-log-LEADER" for "Raft.log: LEADER".
 std::string plain_name(const std::string& text);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

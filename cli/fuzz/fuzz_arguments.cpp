@@ -12,7 +12,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 const std::vector<std::string> known_models = {"inside", "outside", "maelstrom"};
@@ -101,4 +101,4 @@ void check_usage(const FuzzArguments& arguments) {
               did_you_mean(model, known_models));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

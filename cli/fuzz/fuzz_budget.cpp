@@ -11,7 +11,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 FuzzBudget::FuzzBudget(std::optional<std::uint64_t> runs, std::optional<Duration> time, const RunCost& cost,
                        bool shrinks)
@@ -91,4 +91,4 @@ std::string FuzzBudget::shrinking_time(const FuzzReport& report) {
   return approximate(std::max(limit, report.first_run_seconds * static_cast<double>(options.least_trials)) + baseline);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -7,7 +7,7 @@
 #include "faults/shrinking/shrink.hpp"
 #include "faults/target.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// The ShrinkOptions::time with which shrink_and_explain() takes about `all`: the baseline takes half as long again.
 inline std::chrono::milliseconds time_for_shrinking(std::chrono::milliseconds all) { return all * 2 / 3; }
@@ -38,4 +38,4 @@ class FuzzBudget {
   bool limits_shrinking_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

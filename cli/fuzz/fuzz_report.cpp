@@ -24,7 +24,7 @@
 #include "sim/fault/kill.hpp"
 #include "sim/scenario/machines/shell_variables.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 std::string rate_text(const FinishedCampaign& campaign, const FuzzReport& report, const std::string& noun) {
   const double rate = report.seconds > 0 ? static_cast<double>(report.runs) / report.seconds : 0;
@@ -160,7 +160,7 @@ std::string campaign_json(const FinishedCampaign& campaign) {
   using nlohmann::ordered_json;
   const FuzzReport& report = campaign.report;
   ordered_json all;
-  all["version"] = json_output_version;
+  all["version"] = explain::json_output_version;
   all["target"] = campaign.target, all["model"] = campaign.model, all["strategy"] = campaign.strategy;
   all["seed"] = campaign.seeds.seed, all["runs"] = report.runs, all["interrupted"] = report.interrupted;
   all["events"] = report.events, all["messages"] = report.messages;
@@ -207,7 +207,7 @@ std::string campaign_json(const FinishedCampaign& campaign) {
                         {"mismatches", usage.mismatches}};
   if (campaign.baseline_seconds > 0) all["baseline_seconds"] = campaign.baseline_seconds;
   all["real_seconds"] = report.seconds;
-  return json_document(all);
+  return explain::json_document(all);
 }
 
 std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode code, const Console& console) {
@@ -234,4 +234,4 @@ std::vector<TestCase> campaign_tests(const FinishedCampaign& campaign, ExitCode 
   return tests;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

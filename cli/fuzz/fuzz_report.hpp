@@ -7,7 +7,7 @@
 #include "faults/target.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// A bug and its scenario, made small.
 struct KeptBug {
@@ -43,4 +43,4 @@ void print_campaign(const FinishedCampaign&, const Console&);
 std::string campaign_json(const FinishedCampaign&);
 std::vector<TestCase> campaign_tests(const FinishedCampaign&, ExitCode, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

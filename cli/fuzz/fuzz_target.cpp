@@ -21,7 +21,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// A scenario for a program that was written for Maelstrom.
@@ -210,4 +210,4 @@ std::string name_of_model(const FuzzArguments& arguments, const FuzzTarget& targ
   return target.custom ? "maelstrom" : "inside";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

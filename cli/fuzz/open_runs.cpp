@@ -5,7 +5,7 @@
 
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 struct WordsForOpenRuns {
@@ -124,4 +124,4 @@ void add_open_runs(const FinishedCampaign& campaign, nlohmann::ordered_json& all
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -4,7 +4,7 @@
 
 #include "cli/fuzz/fuzz_report.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// "gap", "no-progress", "broken-assumption", "cannot-start", "not-judged", "undecided", "idle"
 std::string word_for_open_runs(OpenResult::Why);
@@ -22,4 +22,4 @@ void print_open_runs(const FinishedCampaign&, const Console&);
 /// Adds the key "ok" for real programs, and "missed_servers", "roles", "gaps" and "inconclusive" if there are any.
 void add_open_runs(const FinishedCampaign&, nlohmann::ordered_json&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

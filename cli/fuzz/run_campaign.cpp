@@ -41,7 +41,7 @@
 #include "sim/engine/machine_cannot_start.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 struct LoopsWereKilled {
@@ -391,4 +391,4 @@ int fuzz(const FuzzArguments& arguments, Console& console) {
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

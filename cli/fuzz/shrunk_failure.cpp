@@ -13,15 +13,15 @@
 #include "run/regression/target_of.hpp"
 #include "run/system/system_under_test.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
-FailureText explain_with_grace_period(const Scenario& scenario, const Failure& failure,
-                                      const std::function<bool()>& goes_on) {
-  return explain_failure(scenario, failure, with_grace_period(goes_on));
+explain::FailureText explain_with_grace_period(const Scenario& scenario, const Failure& failure,
+                                               const std::function<bool()>& goes_on) {
+  return explain::explain_failure(scenario, failure, with_grace_period(goes_on));
 }
 
-ShrunkFailure with_explanation(const Shrunk& shrunk, const std::string& title, const FailureText& text) {
+ShrunkFailure with_explanation(const Shrunk& shrunk, const std::string& title, const explain::FailureText& text) {
   ShrunkFailure result{shrunk, shrunk.scenario, fmt::format("{}", fmt::join(text.steps, "\n")),
                        fmt::format("{}", fmt::join(text.notes, "\n"))};
   result.file.name =
@@ -46,7 +46,8 @@ void add_decisive_step(ShrunkFailure& small, Duration budget, const std::functio
 
 ShrunkFailure explain_shrunk(const Shrunk& shrunk, const std::string& title, const std::function<bool()>& goes_on) {
   if (shrunk.second_run == SecondRun::WithoutFailure)
-    return with_explanation(shrunk, title, explain_failure(shrunk.scenario, shrunk.failure, [] { return false; }));
+    return with_explanation(shrunk, title,
+                            explain::explain_failure(shrunk.scenario, shrunk.failure, [] { return false; }));
   return with_explanation(shrunk, title, explain_with_grace_period(shrunk.scenario, shrunk.failure, goes_on));
 }
 
@@ -57,7 +58,7 @@ ShrunkFailure shrink_and_explain(const Scenario& found, const Failure& failure, 
     if (options.waiting) options.waiting();
     return options.stop == nullptr || !*options.stop;
   };
-  FailureText text;  // one run both confirms the result and yields its timeline
+  explain::FailureText text;  // one run both confirms the result and yields its timeline
   options.replay = [&](const Scenario& scenario, const Failure& wanted) {
     text = explain_with_grace_period(scenario, wanted, goes_on);
     return text.digest;
@@ -82,4 +83,4 @@ ShrunkFailure shrink_and_explain(const Scenario& found, const Failure& failure, 
   return result;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -2,7 +2,7 @@
 #pragma once
 #include "faults/shrinking/shrink.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 struct ShrunkFailure {
   Shrunk shrunk;
@@ -19,4 +19,4 @@ ShrunkFailure shrink_and_explain(const Scenario& found, const Failure&, const st
 /// Only names and explains the failure. The timeline is short if `goes_on` returns false.
 ShrunkFailure explain_shrunk(const Shrunk&, const std::string& title, const std::function<bool()>& goes_on);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -6,7 +6,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 void add_snapshot_option(Options& options, std::uint64_t& mebibytes) {
   constexpr std::uint64_t most = 1 << 20;
@@ -30,4 +30,4 @@ std::vector<std::string> snapshot_notices(const SnapshotUsage& usage) {
   return lines;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

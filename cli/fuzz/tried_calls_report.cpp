@@ -10,7 +10,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using ActionCounts = std::map<std::uint8_t, std::uint64_t>;
@@ -20,8 +20,8 @@ std::size_t count_tried_actions(const ActionCounts& actions) {
 }
 
 /// Two rows, because the names have up to two words.
-void add_action_headings(Table& table, const std::set<std::uint8_t>& columns) {
-  std::vector<Table::Cell> upper, lower;
+void add_action_headings(ConsoleTable& table, const std::set<std::uint8_t>& columns) {
+  std::vector<ConsoleTable::Cell> upper, lower;
   for (const std::uint8_t action : columns) {
     const std::string_view name = names_of_call_actions.at(action);
     const std::size_t space = name.find(' ');
@@ -48,10 +48,10 @@ void print_table_of_calls(const TriedCalls& tried, const Console& console) {
   const auto is_tried = [](const auto& call) { return count_tried_actions(call.second) > 0; };
   const std::size_t untried = std::ranges::stable_partition(calls, is_tried).size();
   const std::size_t rows = std::min(calls.size() - untried + std::min(untried, most_untried_rows), most_rows);
-  Table table;
+  ConsoleTable table;
   add_action_headings(table, columns);
   for (const auto& [call, actions] : std::span(calls).first(rows)) {
-    std::vector<Table::Cell> cells;
+    std::vector<ConsoleTable::Cell> cells;
     for (const std::uint8_t action : columns) {
       if (!actions.contains(action)) cells.emplace_back();
       else if (actions.at(action) == 0) cells.push_back({"-", Style::Doubt, true});
@@ -145,4 +145,4 @@ nlohmann::ordered_json tried_calls_json(const TriedCalls& tried, bool of_service
   return all;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -5,7 +5,7 @@
 #include "faults/summary/tried_calls.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Prints nothing if the campaign has searched no calls.
 void print_tried_calls(const TriedCalls&, const Console&);
@@ -14,4 +14,4 @@ std::string text_of_pairs_left(const TriedCalls&, double seconds);
 /// Lists either the calls, or the connections and services.
 nlohmann::ordered_json tried_calls_json(const TriedCalls&, bool of_services);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

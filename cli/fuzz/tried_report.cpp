@@ -7,7 +7,7 @@
 #include "cli/fuzz/tried_syscalls_report.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// What no run has done.
@@ -68,7 +68,7 @@ void print_tried(const TriedSummary& tried, const Console& console) {
   count(untried.lines_without_effect.size(), tried.plan.size(), "scenario faults");
   console.out << "tried " << enumerate(counts) << '\n';
 
-  Table table;
+  ConsoleTable table;
   const auto add_each = [&](const char* label, const std::vector<std::string>& all) {
     for (const std::string& one : first_of_untried(all)) table.row({{label, Style::Doubt}, {one}});
   };
@@ -108,4 +108,4 @@ nlohmann::ordered_json tried_json(const TriedSummary& tried) {
   return all;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -5,11 +5,11 @@
 #include "faults/summary/tried_summary.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Prints one line of counts, and below it what no run has done. Long lists are cut.
 void print_tried(const TriedSummary&, const Console&);
 /// Has all of it.
 nlohmann::ordered_json tried_json(const TriedSummary&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -8,7 +8,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 bool is_same_syscall_site(const TriedSyscall& a, const TriedSyscall& b) {
@@ -22,7 +22,7 @@ void print_untried_syscalls(const std::vector<TriedSyscall>& pairs, const Consol
     if (pair.runs == 0) ++left[pair.group + ": " + pair.pattern];
   std::vector<std::pair<std::string, std::size_t>> rows(left.begin(), left.end());
   std::ranges::stable_sort(rows, std::greater{}, [](const auto& row) { return row.second; });
-  Table table;
+  ConsoleTable table;
   for (const auto& [syscall, count] : std::span(rows).first(std::min(rows.size(), most_rows)))
     table.row({{grouped(count) + " left", Style::Doubt, true}, {printable(shortened(syscall, longest_pattern))}});
   table.print(console);
@@ -61,4 +61,4 @@ void add_tried_syscalls_json(const TriedCalls& tried, nlohmann::ordered_json& al
   for (const auto& [name, runs] : tried.alternatives) all["alternatives"][name] = runs;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

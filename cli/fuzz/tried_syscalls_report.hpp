@@ -5,10 +5,10 @@
 #include "faults/summary/tried_calls.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 void print_tried_syscalls(const TriedCalls&, const Console&);
 /// Adds the lists "syscalls" and "actions", unless they are empty.
 void add_tried_syscalls_json(const TriedCalls&, nlohmann::ordered_json&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -22,7 +22,7 @@
 #include "run/files/history_file.hpp"
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 using nlohmann::ordered_json;
 using namespace history;
@@ -169,7 +169,8 @@ ordered_json problems_json(const std::string& file, const std::vector<Problem>& 
   ordered_json found = ordered_json::array();
   for (const Problem& p : problems)
     found.push_back({{"file", p.file}, {"line", p.line}, {"column", p.column}, {"message", p.message}});
-  return {{"version", json_output_version}, {"file", file}, {"verdict", nullptr}, {"problems", std::move(found)}};
+  return {
+      {"version", explain::json_output_version}, {"file", file}, {"verdict", nullptr}, {"problems", std::move(found)}};
 }
 
 /// Returns what is wrong with the options, or nothing.
@@ -367,4 +368,4 @@ int HistoryCheck::check_histories(const HistoryArguments& arguments, Console& co
 
 std::unique_ptr<Command> history_command() { return std::make_unique<HistoryCheck>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

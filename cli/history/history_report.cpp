@@ -7,7 +7,7 @@
 #include "explain/summary/json_document.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 using nlohmann::ordered_json;
 
@@ -32,7 +32,7 @@ std::string history_text(const history::Isolated& i, history::Isolation level) {
 std::string history_text(const history::WorkloadVerdict& w) { return history::verdict_text(w); }
 
 ordered_json history_json(const std::string& file, const history::History& h, const history::Linearizability& l) {
-  ordered_json json{{"version", json_output_version},
+  ordered_json json{{"version", explain::json_output_version},
                     {"file", file},
                     {"verdict", name_of(l.verdict)},
                     {"why", l.why},
@@ -54,7 +54,7 @@ ordered_json history_json(const std::string& file, const history::History& h, co
 }
 
 ordered_json history_json(const std::string& file, const history::Isolated& i) {
-  ordered_json json{{"version", json_output_version},
+  ordered_json json{{"version", explain::json_output_version},
                     {"file", file},
                     {"verdict", name_of(i.verdict)},
                     {"why", i.why},
@@ -68,7 +68,7 @@ ordered_json history_json(const std::string& file, const history::Isolated& i) {
 }
 
 ordered_json history_json(const std::string& file, const history::History& h, const history::WorkloadVerdict& w) {
-  ordered_json json{{"version", json_output_version},
+  ordered_json json{{"version", explain::json_output_version},
                     {"file", file},
                     {"verdict", name_of(w.verdict)},
                     {"why", w.verdict == Verdict::Inconclusive ? w.why : ""},
@@ -108,4 +108,4 @@ ordered_json history_json(const history::Remarks& remarks) {
           {"reading_notes", remarks.notes}};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -8,7 +8,7 @@
 #include "check/history/read/read_history.hpp"
 #include "check/history/workloads/workloads.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 // What follows the verdict: the rest of its line, and perhaps more lines.
 std::string history_text(const history::History&, const history::Model&, const history::Linearizability&);
@@ -23,4 +23,4 @@ nlohmann::ordered_json history_json(const std::string& file, const history::Hist
 /// The members that every verdict has beside its own.
 nlohmann::ordered_json history_json(const history::Remarks&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

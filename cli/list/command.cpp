@@ -14,7 +14,7 @@
 #include "explain/summary/json_document.hpp"
 #include "run/console/problems.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using nlohmann::ordered_json;
@@ -138,9 +138,9 @@ int List::list_matches(const std::string& words, const Console& console) const {
     return bad_input;
   }
   require(!markdown_, "--markdown prints all algorithms, so it takes no search terms");
-  ordered_json document{{"version", json_output_version}};
+  ordered_json document{{"version", explain::json_output_version}};
   for (const Algorithm* a : matches) document["protocols"].push_back(a->name);
-  if (json_) console.out << json_document(document) << '\n';
+  if (json_) console.out << explain::json_document(document) << '\n';
   else if (names_)
     for (const Algorithm* a : matches) console.out << a->name << '\n';
   else print_matches(matches, console);
@@ -157,17 +157,17 @@ int List::run(Console& console) {
     return as_expected;
   }
   ordered_json document;
-  document["version"] = json_output_version;
+  document["version"] = explain::json_output_version;
   bool first = true;
   for (const Section& section : sections()) {
     if (!what.empty() && what != section.name) continue;
     const auto entries = section.entries();
-    Table table;
+    ConsoleTable table;
     ordered_json names = ordered_json::array();
     for (const Entry& entry : entries) {
       if (names_ && !json_) console.out << entry.name << '\n';
       names.push_back(entry.name);
-      std::vector<Table::Cell> row{{entry.name, Style::Bold}};
+      std::vector<ConsoleTable::Cell> row{{entry.name, Style::Bold}};
       for (const std::string& column : entry.columns) row.push_back({column});
       table.row(std::move(row));
     }
@@ -178,7 +178,7 @@ int List::run(Console& console) {
     table.print(console);
     if (entries.empty()) console.out << "  none found\n";
   }
-  if (json_) console.out << json_document(document) << '\n';
+  if (json_) console.out << explain::json_document(document) << '\n';
   else if (!names_ && what.empty()) console.out << "\n`faultline describe NAME` explains each.\n";
   return as_expected;
 }
@@ -187,4 +187,4 @@ int List::run(Console& console) {
 
 std::unique_ptr<Command> list_command() { return std::make_unique<List>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

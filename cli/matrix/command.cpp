@@ -8,7 +8,7 @@
 #include "run/console/interrupt.hpp"
 #include "run/console/time_limit.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 class Matrix final : public Command {
@@ -74,4 +74,4 @@ int Matrix::run(Console& console) {
 
 std::unique_ptr<Command> matrix_command() { return std::make_unique<Matrix>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -11,7 +11,7 @@
 #include "sim/core/codec.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// What a campaign runs. Rank 0 sends it to the other ranks, so they need not read files.
@@ -95,4 +95,4 @@ int fuzz_on_ranks(const FuzzArguments& arguments, Console& console, bool& can_fi
   return exit_code;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

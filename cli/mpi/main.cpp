@@ -34,7 +34,7 @@
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 // ---- the command line ---------------------------------------------------------------------------
@@ -269,9 +269,7 @@ std::string simulator_of(std::string program) {
   return program;
 }
 
-}  // namespace
-
-int main(int argc, char** argv, const std::string& called) {
+int run_program(int argc, char** argv, const std::string& called) {
   const std::string_view first = argc > 1 ? argv[1] : "";
   const bool is_plan = first == "plan", is_completion = first == "--complete";  // these need no MPI
   const SharedWithForks<std::atomic<bool>> has_result;
@@ -307,4 +305,9 @@ int main(int argc, char** argv, const std::string& called) {
   return exit_code;
 }
 
-}  // namespace faultline::tools
+}  // namespace
+}  // namespace faultline::cli
+
+int faultline::tools::main(int argc, char** argv, const std::string& called) {
+  return cli::run_program(argc, argv, called);
+}

@@ -19,7 +19,7 @@
 #include "sim/scenario/file/check_triggers.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 std::string make_temporary_folder() {
@@ -174,4 +174,4 @@ int print_host_faults(const std::string& file, Console& console) {
   return as_expected;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

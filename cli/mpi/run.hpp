@@ -8,7 +8,7 @@
 #include "cli/command_line/options.hpp"
 #include "cli/replay/command.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 inline namespace real_run {  // a program also has the RunArguments of cli/run/command.hpp
 struct RunArguments {
@@ -33,4 +33,4 @@ int run_on_ranks(const RunArguments&, Console&, bool& can_finalize);
 /// Prints the commands with which tools/cluster injects faults of the plan. Returns an ExitCode.
 int print_host_faults(const std::string& file, Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -5,7 +5,7 @@
 #include "run/load/scenario_files.hpp"
 #include "run/load/scenario_inputs.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 int run_with_seeds(const SeedsArguments& asked, const Ranks& ranks, Console& console) {
   RunArguments arguments;
@@ -24,4 +24,4 @@ int run_with_seeds(const SeedsArguments& asked, const Ranks& ranks, Console& con
   return run(arguments, console);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

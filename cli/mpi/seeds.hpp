@@ -6,7 +6,7 @@
 #include "run/console/console.hpp"
 #include "run/sweep/ranks.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 struct SeedsArguments {
   std::vector<std::string> paths;  ///< of scenarios and folders
@@ -19,4 +19,4 @@ struct SeedsArguments {
 /// Runs the command, in rank 0. Returns an ExitCode. Throws Misuse.
 int run_with_seeds(const SeedsArguments&, const Ranks&, Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -7,7 +7,7 @@
 #include "sim/core/build_id.hpp"
 #include "sim/core/safe_text.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// The linker puts its ID on the first page of a program. `strip` and `cmake --install` leave it there.
@@ -33,4 +33,4 @@ std::uint64_t build_id_of_sibling() {
   return was_replaced ? build_id() : hash;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

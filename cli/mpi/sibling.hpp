@@ -5,7 +5,7 @@
 #pragma once
 #include <cstdint>
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// The ID that the linker has given to the sibling, in hexadecimal digits. faultline_program() generates this function
 /// (cmake/program.cmake). In a program that was linked in another way, it returns "".
@@ -14,4 +14,4 @@ const char* link_id_of_sibling();
 /// Returns the build_id() of the sibling if it is in the folder of this program, and else that of this program.
 std::uint64_t build_id_of_sibling();
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

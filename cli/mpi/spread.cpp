@@ -14,7 +14,7 @@
 #include "run/console/problems.hpp"
 #include "run/console/usage.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 using namespace std::chrono_literals;
 using Clock = std::chrono::steady_clock;
@@ -88,4 +88,4 @@ int spread_over_ranks(Ranks& ranks, const std::function<int()>& command, Console
   return exit_code;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

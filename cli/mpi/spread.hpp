@@ -5,7 +5,7 @@
 #include "run/console/console.hpp"
 #include "run/sweep/ranks.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// In rank 0, fills in the functions of `ranks` and calls `command`, which must not throw. The other ranks work for it.
 /// All ranks must call this, after MPI_Init. Returns the ExitCode of the command in all ranks. Sets `can_finalize` to
@@ -16,4 +16,4 @@ int spread_over_ranks(Ranks& ranks, const std::function<int()>& command, Console
 /// which is too short. So rank 0 leaves that group, and gets SIGINT when its parent dies.
 void leave_process_group();
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

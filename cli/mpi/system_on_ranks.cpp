@@ -2,7 +2,7 @@
 
 #include "run/system/system_under_test.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 std::optional<std::string> why_not_on_ranks(const Scenario& scenario) {
   return system_of(scenario).why_not(SystemUse::RunOnRanks);
@@ -10,4 +10,4 @@ std::optional<std::string> why_not_on_ranks(const Scenario& scenario) {
 
 std::shared_ptr<void> guard_workers_of(const Scenario& scenario) { return system_of(scenario).guard_workers(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -8,10 +8,10 @@
 
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 std::optional<std::string> why_not_on_ranks(const Scenario&);
 /// SystemUnderTest::guard_workers().
 std::shared_ptr<void> guard_workers_of(const Scenario&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

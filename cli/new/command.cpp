@@ -14,7 +14,7 @@
 #include "sim/core/output_file.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 extern const char* const project_templates;  // cmake/templates.cmake has its format
 
@@ -265,4 +265,4 @@ int NewProject::run(Console& console) {
 
 std::unique_ptr<Command> new_command() { return std::make_unique<NewProject>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -22,7 +22,7 @@
 #include "sim/process/item.hpp"
 #include "sim/process/process.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using Clock = std::chrono::steady_clock;
@@ -335,4 +335,4 @@ class Node final : public Command {
 
 std::unique_ptr<Command> node_command() { return std::make_unique<Node>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -14,7 +14,7 @@
 #include "run/load/load.hpp"
 #include "sim/scenario/file/read.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// Top-level directories, and names of algorithms and ports.
@@ -156,4 +156,4 @@ void enable_on_demand_build(Modules& modules, std::string script, std::set<std::
                        .for_anything = build_everything};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -10,9 +10,9 @@
 
 #include "run/system/modules.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// `script` is the path of tools/faultline.
 void enable_on_demand_build(Modules&, std::string script, std::set<std::string> built_needs);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -10,7 +10,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 std::vector<std::string> assumption_names() {
@@ -75,7 +75,7 @@ int Random::run(Console& console) {
   }
   RunArguments run;
   run.text = to_json(random_scenario(*algorithm, seed_, options));
-  if (run_) return tools::run(run, console);
+  if (run_) return cli::run(run, console);
   console.out << run.text;
   return as_expected;
 }
@@ -84,4 +84,4 @@ int Random::run(Console& console) {
 
 std::unique_ptr<Command> random_command() { return std::make_unique<Random>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -17,7 +17,7 @@
 #include "run/trace/text.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 void print_divergence(const ReplayDivergence& d, const Console& console) {
@@ -56,10 +56,10 @@ int report(const ReplayArguments& arguments, const Loaded& loaded, const Replaye
       return bad_input;
     }
   const bool text = !arguments.json && !arguments.quiet;
-  if (arguments.json) console.out << json_document(report_json(loaded, replayed.result)) << '\n';
-  if (text) print_details(loaded, replayed.result, console);
+  if (arguments.json) console.out << explain::json_document(explain::report_json(loaded, replayed.result)) << '\n';
+  if (text) explain::print_details(loaded, replayed.result, console);
   if (text) console.out << "replayed exactly: every rank reproduced its recording\n";
-  if (!arguments.json) print_verdict(loaded, replayed.result, console);
+  if (!arguments.json) explain::print_verdict(loaded, replayed.result, console);
   return exit_code(replayed.result);
 }
 
@@ -75,7 +75,8 @@ int replay_loaded(const ReplayArguments& arguments, Recorded& recorded, bool is_
   options.before = [&](const Simulator& part) { names.watch(&part); };
   options.between = arguments.between;
   if (!trace.begin({loaded.text, seed, version()}, names, options)) return bad_input;
-  if (!arguments.json && !arguments.quiet && !is_again) print_header(loaded, seed, console), console.out.flush();
+  if (!arguments.json && !arguments.quiet && !is_again)
+    explain::print_header(loaded, seed, console), console.out.flush();
   for (std::set<std::string> told; const Recording& r : recorded.recordings)  // the processes of a rank share a file
     if (r.cut_short && !is_again && told.insert(*r.cut_short).second) complain(*r.cut_short, console);
   ScenarioRunOptions silent;
@@ -160,4 +161,4 @@ int replay(const ReplayArguments& arguments, Console& console) {
   return guarded(console, false, work, trouble);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -5,7 +5,7 @@
 
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 struct ReplayArguments {
   std::string folder;
@@ -18,4 +18,4 @@ struct ReplayArguments {
 /// Repeats the run that `folder` has recordings of, and prints the report. Returns an ExitCode.
 int replay(const ReplayArguments&, Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

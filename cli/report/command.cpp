@@ -31,7 +31,7 @@
 #include "sim/scenario/maelstrom_workload.hpp"
 #include "sim/trace/trace_file.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// A trace may be cut because its run had no end and was killed. A page keeps all records in memory.
@@ -110,9 +110,9 @@ class Report final : public Command {
   /// Each of these runs something and adds it to the page. Returns an ExitCode.
   int add_scenario(const std::string& file, Console&);
   int add_stored(const std::string& file, Console&);
-  int add(const Loaded&, const RunResult&, const RunLog&, Console&, const std::string& note = {});
+  int add(const Loaded&, const RunResult&, const explain::RunLog&, Console&, const std::string& note = {});
   /// Replaces the last run of the page by one that opens at its decisive step.
-  void add_decisive_step(const Loaded&, const RunResult&, const RunLog&, const Console&);
+  void add_decisive_step(const Loaded&, const RunResult&, const explain::RunLog&, const Console&);
 
   /// An ExitCode if the run was added to the page. Otherwise the reason, which follows "because" in a sentence.
   using Attempt = std::variant<int, std::string>;
@@ -120,7 +120,7 @@ class Report final : public Command {
   Attempt add_simulated_again(const StoredRun&, Console&);
   Attempt add_replayed(const StoredRun&, Console&);
   /// Gives the window to the log, and lets the run be interrupted.
-  ScenarioRunOptions options_for(RunLog&, RunProgress&, std::uint64_t seed, const Console&) const;
+  ScenarioRunOptions options_for(explain::RunLog&, RunProgress&, std::uint64_t seed, const Console&) const;
   /// Complains and returns false if the window begins after the run, which has this name.
   bool check_window(const std::string& name, Time end, Console&) const;
   bool has_several_runs() const { return files_.size() > 1 || std::filesystem::is_directory(files_.front()); }
@@ -132,16 +132,16 @@ class Report final : public Command {
   std::vector<std::string> sets_;
   bool records_only_ = false, finish_ = false, skips_branching_ = false;
   bool has_unjudged_run_ = false, has_divergence_ = false;
-  std::vector<PageRun> runs_;
+  std::vector<explain::PageRun> runs_;
   WindowOptions window_;
   std::optional<Duration> time_;
   Duration branching_time_{};  // for each file
 };
 
-ScenarioRunOptions Report::options_for(RunLog& log, RunProgress& progress, std::uint64_t seed,
+ScenarioRunOptions Report::options_for(explain::RunLog& log, RunProgress& progress, std::uint64_t seed,
                                        const Console& console) const {
   log.window = window_.window();
-  ScenarioRunOptions options = options_for_page(log, seed);
+  ScenarioRunOptions options = explain::options_for_page(log, seed);
   options.stop = &Interrupt::asked();
   if (console.progress) options.sinks.push_back(&progress);
   return options;
@@ -187,7 +187,7 @@ int Report::run(Console& console) {
   for (const std::string& file : files)
     worst = std::max(worst, is_past(file) ? add_stored(file, console) : add_scenario(file, console));
   if (runs_.empty()) return worst;
-  if (const auto problem = write_file(out, page_of(out, runs_))) {
+  if (const auto problem = write_file(out, explain::page_of(out, runs_))) {
     complain(*problem, console);
     return bad_input;
   }
@@ -196,17 +196,17 @@ int Report::run(Console& console) {
   return worst;
 }
 
-int Report::add(const Loaded& loaded, const RunResult& result, const RunLog& log, Console& console,
+int Report::add(const Loaded& loaded, const RunResult& result, const explain::RunLog& log, Console& console,
                 const std::string& note) {
   if (!note.empty()) complain(note, console);
-  if (!check_window(title_text(loaded), result.measured->end, console)) {
-    print_verdict(loaded, result, console);
+  if (!check_window(explain::title_text(loaded), result.measured->end, console)) {
+    explain::print_verdict(loaded, result, console);
     return bad_input;
   }
-  runs_.push_back(with_page_progress(log, console, [&] { return page_run(loaded, result, log, note); }));
-  if (has_several_runs()) console.out << title_text(loaded) << ": ";
-  print_verdict(loaded, result, console);
-  warn_of_gaps(result.facts.gaps, console);
+  runs_.push_back(with_page_progress(log, console, [&] { return explain::page_run(loaded, result, log, note); }));
+  if (has_several_runs()) console.out << explain::title_text(loaded) << ": ";
+  explain::print_verdict(loaded, result, console);
+  explain::warn_of_gaps(result.facts.gaps, console);
   if (const std::string failure = handler_failure(result); !failure.empty()) {
     console.out.flush();
     complain(failure, console);
@@ -214,18 +214,19 @@ int Report::add(const Loaded& loaded, const RunResult& result, const RunLog& log
   return exit_code(result);
 }
 
-void Report::add_decisive_step(const Loaded& loaded, const RunResult& result, const RunLog& log,
+void Report::add_decisive_step(const Loaded& loaded, const RunResult& result, const explain::RunLog& log,
                                const Console& console) {
   if (skips_branching_ || Interrupt::asked()) return;
   std::error_code none;
-  if (!std::filesystem::is_other(out_, none) && write_file(out_, page_of(out_, runs_))) return;  // run() reports it
+  if (!std::filesystem::is_other(out_, none) && write_file(out_, explain::page_of(out_, runs_)))
+    return;  // run() reports it
   console.out.flush();
   console.show_progress("wrote " + out_ + "; searching for the decisive step, which Ctrl-C skips");
   const auto leftovers = system_of(loaded.scenario).guard_workers();
   const explain::Run run{loaded.scenario, result, log, explain::focus_of(loaded.scenario, result, log)};
   const auto found = explain::find_decisive_step(run, branching_time_, [] { return !Interrupt::asked(); });
   console.show_progress("");
-  if (found && found->step) runs_.back() = page_run(loaded, result, log, {}, &*found);
+  if (found && found->step) runs_.back() = explain::page_run(loaded, result, log, {}, &*found);
 }
 
 int Report::add_scenario(const std::string& file, Console& console) {
@@ -236,7 +237,7 @@ int Report::add_scenario(const std::string& file, Console& console) {
   }
   const Loaded& loaded = std::get<Loaded>(read);
   const auto work = [&](bool) {
-    RunLog log;
+    explain::RunLog log;
     RunProgress progress(loaded.scenario.until, console);
     ScenarioRunOptions options = options_for(log, progress, seed_.value_or(loaded.scenario.seed), console);
     try {
@@ -271,10 +272,10 @@ int Report::add_stored(const std::string& file, Console& console) {
     complain("cannot write an HTML report of " + file + ", because " + printable(why), console);
     return bad_input;
   }
-  UnjudgedRun run = make_unjudged_run(stored, why);
+  explain::UnjudgedRun run = explain::make_unjudged_run(stored, why);
   if (!check_window(file, run.measured.end, console)) return bad_input;
   run.log.window = window_.window();
-  runs_.push_back(with_page_progress(run.log, console, [&] { return page_run(run); }));
+  runs_.push_back(with_page_progress(run.log, console, [&] { return explain::page_run(run); }));
   has_unjudged_run_ = true;
   if (has_several_runs()) console.out << runs_.back().name << ": ";
   console.out << "not checked, because " << printable(why) << "; the report shows the stored records\n";
@@ -307,7 +308,7 @@ Report::Attempt Report::add_simulated_again(const StoredRun& stored, Console& co
   const auto read = load_text(migrate_stored_scenario(trace.header.scenario, trace.header.tool), stored.path);
   if (const auto* problems = std::get_if<std::vector<Problem>>(&read)) return reason_of(*problems);
   const Loaded& loaded = std::get<Loaded>(read);
-  RunLog log;
+  explain::RunLog log;
   TraceComparison comparison(trace);
   RunProgress progress(loaded.scenario.until, console);
   ScenarioRunOptions options = options_for(log, progress, trace.header.seed, console);
@@ -336,7 +337,7 @@ Report::Attempt Report::add_replayed(const StoredRun& stored, Console& console) 
       "its rank counts as killed there.";
   int code = as_expected;
   const auto why = try_replay(stored.path, [&](Recorded& recorded) {
-    RunLog log;
+    explain::RunLog log;
     RunProgress progress(recorded.loaded.scenario.until, console);
     const Replayed replayed =
         replay_run(recorded.loaded, std::move(recorded.recordings), options_for(log, progress, recorded.seed, console));
@@ -352,4 +353,4 @@ Report::Attempt Report::add_replayed(const StoredRun& stored, Console& console) 
 
 std::unique_ptr<Command> report_command() { return std::make_unique<Report>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

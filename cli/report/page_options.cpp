@@ -3,7 +3,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/json.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 Time end_of_window(const std::string& option, const std::string& typed) {
@@ -22,7 +22,7 @@ void WindowOptions::declare(Options& options) {
 
 void WindowOptions::read() {
   if (from_.empty() && to_.empty()) return;
-  RunLog::Window window;
+  explain::RunLog::Window window;
   if (!from_.empty()) window.from = end_of_window("--from", from_);
   if (!to_.empty()) window.to = end_of_window("--to", to_);
   require(window.from < window.to, "the window is empty, because --to " + to_ + " is not after " +
@@ -36,13 +36,14 @@ std::optional<std::string> WindowOptions::problem(const std::string& name, Time 
          ", which is not after --from " + from_;
 }
 
-PageRun with_page_progress(const RunLog& log, const Console& console, const std::function<PageRun()>& make) {
+explain::PageRun with_page_progress(const explain::RunLog& log, const Console& console,
+                                    const std::function<explain::PageRun()>& make) {
   constexpr std::size_t many_records = 50'000;
   if (log.events.size() < many_records) return make();
   console.show_progress("writing the HTML report of " + counted(log.events.size(), "record"));
-  PageRun run = make();
+  explain::PageRun run = make();
   console.show_progress("");
   return run;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -27,7 +27,7 @@
 #include "sim/fault/fault.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// The saved failure as it is without --set. Returns `loaded` if the file cannot be read again.
@@ -317,4 +317,4 @@ RegressionReport check_regression(const RunArguments& arguments, const Loaded& l
   return RegressionTest(arguments, loaded, result, console).check();
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

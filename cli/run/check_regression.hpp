@@ -6,15 +6,15 @@
 #pragma once
 #include <string>
 
+#include "run/console/console.hpp"
 #include "run/single/extension_results.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
-struct Console;
 struct RunArguments;
 
 /// Checks the run of a saved failure as `run --regression` does, and updates its verdict. No other thread may run.
 RegressionReport check_regression(const RunArguments&, const Loaded&, RunResult&, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

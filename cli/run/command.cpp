@@ -11,7 +11,7 @@
 #include "run/load/scenario_inputs.hpp"
 #include "run/system/modules.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 const std::vector<std::string> log_levels = {"off", "warn", "info", "debug", "trace"};
@@ -110,7 +110,7 @@ class Run final : public Command {
       return run_files(run_, files, console);
     }
     run_.file = files.front();
-    return tools::run(run_, console);
+    return cli::run(run_, console);
   }
 
   /// Refuses the options that are for one run.
@@ -134,4 +134,4 @@ class Run final : public Command {
 
 std::unique_ptr<Command> run_command() { return std::make_unique<Run>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -6,11 +6,11 @@
 #include "cli/run/run_arguments.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Runs the scenario and prints the report. Returns an ExitCode.
 int run(const RunArguments&, Console&);
 /// Runs each file, and prints a line for each and a summary. Returns the worst ExitCode.
 int run_files(const RunArguments&, const std::vector<std::string>& files, Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

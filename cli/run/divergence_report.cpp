@@ -5,7 +5,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 void print_two_calls(const CallDivergence& call, const Console& console) {
@@ -39,4 +39,4 @@ void print_two_runs(const Divergence& found, std::uint64_t seed, const Console& 
               << "\nA handler must depend on nothing but its state, its event and its context.\n";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

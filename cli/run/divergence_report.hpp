@@ -3,8 +3,8 @@
 #include "run/console/console.hpp"
 #include "run/single/verify.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 void print_two_runs(const Divergence&, std::uint64_t seed, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

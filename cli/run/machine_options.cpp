@@ -9,7 +9,7 @@
 #include "sim/core/json.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 static void declare_stop(StopOptions& stop, Options& options) {
   options.option("--stop-at", Argument::text("WHEN"), stop.when,
@@ -85,4 +85,4 @@ std::vector<std::string> names_of_computers(const Scenario& scenario) {
   return system_of(scenario).computer_names(scenario);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

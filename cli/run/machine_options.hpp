@@ -8,7 +8,7 @@
 #include "cli/command_line/options.hpp"
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 struct StopOptions;
 
@@ -48,4 +48,4 @@ struct StopOptions {
 /// Throws Misuse.
 void read_stop(MachineOptions&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -17,6 +17,7 @@
 #include "cli/run/machine_options.hpp"
 #include "cli/run/run_progress.hpp"
 #include "cli/run/run_tables.hpp"
+#include "cli/run/seed_runs_report.hpp"
 #include "explain/summary/gaps.hpp"
 #include "explain/summary/json_document.hpp"
 #include "explain/summary/report.hpp"
@@ -42,7 +43,7 @@
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 std::string command_with_seed(const RunArguments& arguments, std::uint64_t seed, const Console& console) {
@@ -89,7 +90,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   const bool stops_actors = arguments.machines.stop_at && names_of_computers(loaded.scenario).empty();
   const auto stop = stops_actors ? run_extensions().stop_actors(arguments, loaded, console, options) : nullptr;
   if (recorded) options.sinks.push_back(&recorded->sink());
-  if (text && !is_again) print_header(loaded, seed, console), console.out.flush();
+  if (text && !is_again) explain::print_header(loaded, seed, console), console.out.flush();
 
   RunResult result = run_guarded(loaded, options);
   if (!result.facts.killed_loops.empty() && result.ended != EndReason::Interrupted) {
@@ -105,7 +106,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (was_stopped && !arguments.json) result.surprises.clear();  // "expect" is about a whole run
   const auto print_last_line = [&](const Console& to) {
     if (is_regression) to.out << to.paint(result.expected ? Style::Good : Style::Bad, regression.text) << '\n';
-    else print_verdict(loaded, result, to);
+    else explain::print_verdict(loaded, result, to);
   };
   const std::string failure = handler_failure(result);
   test.seconds = result.real_seconds;
@@ -120,19 +121,19 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
   if (!trace.finish(result)) return bad_input;
   const std::optional<std::string> no_table = write_run_tables(arguments, result, console);
 
-  if (text && !arguments.brief) print_details(loaded, result, console);
+  if (text && !arguments.brief) explain::print_details(loaded, result, console);
   std::vector<std::string> timeline;
   if (recorded) timeline = recorded->explain(result, prints_timeline ? &console : nullptr);
   for (const std::string& line : timeline) test.timeline += line + '\n';
   if (arguments.json) {
-    nlohmann::ordered_json report = report_json(loaded, result);
+    nlohmann::ordered_json report = explain::report_json(loaded, result);
     if (!regression.json.empty()) report["regression"] = nlohmann::ordered_json::parse(regression.json);
     if (needs_timeline && !timeline.empty()) report["timeline"] = timeline;
-    console.out << json_document(report) << '\n';
+    console.out << explain::json_document(report) << '\n';
   }
   if (text && arguments.brief) {
-    print_summary(result, console);
-    if (std::ranges::contains(result.faults, 0u, &FaultReport::effects)) print_faults(result, console);
+    explain::print_summary(result, console);
+    if (std::ranges::contains(result.faults, 0u, &FaultReport::effects)) explain::print_faults(result, console);
     console.out << '\n';
   }
   if (text && arguments.verify) console.out << "deterministic: two runs were identical, event by event\n";
@@ -142,7 +143,7 @@ int run_once(const RunArguments& arguments, const Loaded& loaded, std::uint64_t 
     if (!failure.empty()) complain(failure, console);
     if (!unavailable.empty()) complain(unavailable, console);
   }
-  if (arguments.quiet && !arguments.json) warn_of_gaps(result.facts.gaps, console);
+  if (arguments.quiet && !arguments.json) explain::warn_of_gaps(result.facts.gaps, console);
   if (!was_stopped) system.warn_after_run(loaded.scenario, result, console);
   for (const std::string& problem : outputs->problems()) complain(problem, console);
   for (const auto& problem : {no_history, no_table})
@@ -164,7 +165,7 @@ int run_twice(const RunArguments& arguments, const Loaded& loaded, std::uint64_t
   if (!found) return as_expected;
   test.message = "not deterministic: two runs with seed " + std::to_string(seed) + " differ";
   test.command = command_with_seed(arguments, seed, console) + " --verify";
-  if (arguments.json) console.out << divergence_json(loaded, seed, *found);
+  if (arguments.json) console.out << explain::divergence_json(loaded, seed, *found);
   else print_two_runs(*found, seed, console);
   return not_expected;
 }
@@ -190,8 +191,8 @@ int run_many(const RunArguments& arguments, const Loaded& loaded, bool is_again,
   const auto jobs =
       static_cast<unsigned>(std::min<std::uint64_t>(arguments.jobs ? arguments.jobs : cores, last - first + 1));
   if (!arguments.json && !arguments.quiet && !is_again)
-    console.out << console.paint(Style::Bold, title_text(loaded)) << ": " << processes_text(loaded.scenario)
-                << ", seeds " << first << " to " << last << '\n'
+    console.out << console.paint(Style::Bold, explain::title_text(loaded)) << ": "
+                << explain::processes_text(loaded.scenario) << ", seeds " << first << " to " << last << '\n'
                 << std::flush;
   std::function<void(const SeedRuns&)> progress;
   if (!arguments.quiet) progress = [&](const SeedRuns& all) { draw_progress(all, console); };
@@ -362,4 +363,4 @@ int run_files(const RunArguments& arguments, const std::vector<std::string>& fil
   return finish(arguments, tests, worst, console);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

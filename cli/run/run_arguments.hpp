@@ -10,9 +10,11 @@
 #include "cli/run/machine_options.hpp"
 #include "faults/workers/snapshot_usage.hpp"
 
-namespace faultline::tools {
-
+namespace faultline {
 struct Ranks;
+}
+
+namespace faultline::cli {
 
 struct RunArguments {
   std::string file;
@@ -34,4 +36,4 @@ struct RunArguments {
   MpiOptions mpi{};                                            ///< if it has a command, that replaces `file`
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

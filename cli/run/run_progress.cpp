@@ -6,7 +6,7 @@
 #include "explain/summary/report.hpp"
 #include "run/console/measured_text.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 void RunProgress::add(const Record& r) {
   constexpr std::size_t width = 30;
@@ -37,4 +37,4 @@ void draw_progress(const SeedRuns& all, const Console& console) {
                         (bad > 0 ? ", " + grouped(bad) + " violated" : ""));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

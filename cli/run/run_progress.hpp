@@ -7,7 +7,7 @@
 #include "run/seeds/seed_runs.hpp"
 #include "sim/engine/observer.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// A run that takes less than half a second shows nothing. The line is removed when the run ends.
 class RunProgress final : public Sink {
@@ -33,4 +33,4 @@ bool shows_progress(const RunArguments&, const Loaded&, const Console&);
 /// Draws the progress bar of many seeds over the previous one.
 void draw_progress(const SeedRuns&, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -9,7 +9,7 @@
 #include "sim/core/safe_text.hpp"
 #include "sim/scenario/limits.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// The same word as in `expect`. Limits::results has the order of the enumerators.
@@ -70,4 +70,4 @@ std::optional<std::string> write_run_tables(const RunArguments& arguments, const
   return no_series ? no_series : no_operations;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

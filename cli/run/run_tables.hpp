@@ -7,7 +7,7 @@
 #include "run/console/console.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// A header, and a line for each operation, in the order of the due times. docs/guide/results.md has the columns.
 std::string operations_csv(const Measurements&, const MachineNames&);
@@ -16,4 +16,4 @@ std::string operations_csv(const Measurements&, const MachineNames&);
 /// requests that they lack. Returns a sentence if a file could not be written.
 std::optional<std::string> write_run_tables(const RunArguments&, const RunResult&, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -1,4 +1,5 @@
-// The report of a run with many seeds, as text and as JSON.
+#include "cli/run/seed_runs_report.hpp"
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <ostream>
@@ -8,13 +9,12 @@
 #include "explain/summary/json_document.hpp"
 #include "explain/summary/report.hpp"
 #include "run/console/measured_text.hpp"
-#include "run/seeds/seed_runs.hpp"
 #include "run/system/system_under_test.hpp"
 #include "run/trace/text.hpp"
 #include "sim/fault/fault.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using nlohmann::ordered_json;
@@ -26,7 +26,7 @@ std::string name_of_row(const PropertyRow& row) {
 
 void print_properties(const SeedRuns& all, const Console& console) {
   console.heading("Properties");
-  Table table;
+  ConsoleTable table;
   table.row({{"", Style::Dim},
              {"ok", Style::Dim, true},
              {"violated", Style::Dim, true},
@@ -35,7 +35,7 @@ void print_properties(const SeedRuns& all, const Console& console) {
   for (const PropertyRow& row : all.properties) {
     const auto number = [&](Verdict v) {
       const auto n = row.counts[static_cast<std::size_t>(v)];
-      return Table::Cell{n ? grouped(n) : "-", n ? style_of(v) : Style::Dim, true};
+      return ConsoleTable::Cell{n ? grouped(n) : "-", n ? explain::style_of(v) : Style::Dim, true};
     };
     table.row({{name_of_row(row)},
                number(Verdict::Ok),
@@ -54,8 +54,9 @@ void print_examples(const SeedRuns& all, const CommandForSeed& command, Verdict 
   for (const PropertyRow& row : all.properties) {
     if (row.counts[v] == 0 || (verdict == Verdict::Inconclusive && !row.like.module.empty())) continue;
     if (!std::exchange(any, true)) console.heading(title);
-    console.out << "  " << console.paint(style_of(verdict), name_of_row(row)) << " in " << grouped(row.counts[v])
-                << " of " << grouped(all.done) << " runs, first with seed " << row.first_seed[v] << '\n';
+    console.out << "  " << console.paint(explain::style_of(verdict), name_of_row(row)) << " in "
+                << grouped(row.counts[v]) << " of " << grouped(all.done) << " runs, first with seed "
+                << row.first_seed[v] << '\n';
     for (const std::string& line : wrapped(readable(row.text[v]), console.width - 4))
       console.out << "    " << line << '\n';
     console.out << "    " << console.paint(Style::Bold, command(row.first_seed[v])) << '\n';
@@ -66,7 +67,7 @@ void print_examples(const SeedRuns& all, const CommandForSeed& command, Verdict 
 void print_limits(const SeedRuns& all, const CommandForSeed& command, const Console& console) {
   if (all.limits.empty()) return;
   console.heading("Bounds");
-  Table table;
+  ConsoleTable table;
   for (const LimitRow& row : all.limits) {
     const bool holds = row.missed == 0;
     table.row({{holds ? "ok" : "missed", holds ? Style::Good : Style::Bad},
@@ -95,24 +96,24 @@ void print_seed_latencies(const SeedLatencies& all, std::uint64_t all_runs, cons
   if (has_table || !all.unmeasured.empty()) console.heading("Latencies");
   if (!all.unmeasured.empty()) print_wrapped("no latencies, because " + all.unmeasured, Style::Doubt, console);
   if (!has_table) return;
-  Table table;
-  std::vector<Table::Cell> heading{{""}, {"answered", Style::Dim, true}, {"unanswered", Style::Dim, true}, {""}};
+  ConsoleTable table;
+  std::vector<ConsoleTable::Cell> heading{{""}, {"answered", Style::Dim, true}, {"unanswered", Style::Dim, true}, {""}};
   for (const std::string_view quantile : Limits::quantiles)
     heading.push_back({std::string(quantile), Style::Dim, true});
   table.row(std::move(heading));
   bool has_bound = false;
   const auto cell = [&](const std::optional<Percentile>& time) {
     has_bound = has_bound || (time && time->is_lower_bound);
-    return Table::Cell{time ? rounded(*time) : "-", Style::Plain, true};
+    return ConsoleTable::Cell{time ? rounded(*time) : "-", Style::Plain, true};
   };
   for (const auto& [name, operation] : all.operations) {
     const std::uint64_t runs = count_runs_with(operation);
-    std::vector<Table::Cell> median{{name},
-                                    {grouped(operation.answered), Style::Plain, true},
-                                    {grouped(operation.unanswered), Style::Plain, true},
-                                    {runs < all_runs ? "median of " + counted(runs, "run") : "median"}};
-    std::vector<Table::Cell> worst{{""}, {""}, {""}, {"worst run"}};
-    std::vector<Table::Cell> seeds{{""}, {""}, {""}, {"its seed", Style::Dim}};
+    std::vector<ConsoleTable::Cell> median{{name},
+                                           {grouped(operation.answered), Style::Plain, true},
+                                           {grouped(operation.unanswered), Style::Plain, true},
+                                           {runs < all_runs ? "median of " + counted(runs, "run") : "median"}};
+    std::vector<ConsoleTable::Cell> worst{{""}, {""}, {""}, {"worst run"}};
+    std::vector<ConsoleTable::Cell> seeds{{""}, {""}, {""}, {"its seed", Style::Dim}};
     for (const std::string_view quantile : Limits::quantiles) {
       const PercentileOverSeeds& percentile = operation.percentiles.at(std::string(quantile));
       median.push_back(cell(percentile.median()));
@@ -180,10 +181,10 @@ void print_seed_runs(const Loaded& loaded, const SeedRuns& all, const CommandFor
     print_examples(all, command, Verdict::Inconclusive, "Inconclusive", console);
     print_seed_latencies(all.latencies, all.done, console);
     print_limits(all, command, console);
-    print_gaps(gaps, console);
+    explain::print_gaps(gaps, console);
     console.out << '\n';
     print_idle_faults(loaded, all, console);
-    Table table;
+    ConsoleTable table;
     table.row({{"runs", Style::Dim},
                {grouped(all.done) + (all.interrupted ? " of " + grouped(wanted) + ", then interrupted" : "") + "; " +
                 grouped(all.messages) + " messages, " + grouped(all.events) + " events"}});
@@ -203,7 +204,8 @@ void print_seed_runs(const Loaded& loaded, const SeedRuns& all, const CommandFor
   std::string sum;
   for (Verdict v : {Verdict::Ok, Verdict::Violated, Verdict::Inconclusive})
     if (auto n = all.verdicts[static_cast<std::size_t>(v)])
-      sum += (sum.empty() ? "" : ", ") + console.paint(style_of(v), grouped(n) + " " + std::string(name_of(v)));
+      sum +=
+          (sum.empty() ? "" : ", ") + console.paint(explain::style_of(v), grouped(n) + " " + std::string(name_of(v)));
   console.out << (sum.empty() ? "no run finished" : sum);
   const Expect& expect = loaded.scenario.expect;
   const bool usual = expect == Expect{};
@@ -215,12 +217,12 @@ void print_seed_runs(const Loaded& loaded, const SeedRuns& all, const CommandFor
   if (all.interrupted)
     console.out << ", then interrupted after " << grouped(all.done) << " of " << grouped(wanted) << " runs";
   console.out << '\n';
-  if (quiet) warn_of_gaps(gaps, console);
+  if (quiet) explain::warn_of_gaps(gaps, console);
 }
 
 std::string seed_runs_json(const Loaded& loaded, const SeedRuns& all, const CommandForSeed& command) {
   ordered_json report;
-  report["version"] = json_output_version;
+  report["version"] = explain::json_output_version;
   report["scenario"] = loaded.scenario.name;
   report["file"] = loaded.file;
   report["seeds"] = {all.first, all.last};
@@ -269,4 +271,4 @@ std::string seed_runs_json(const Loaded& loaded, const SeedRuns& all, const Comm
   return report.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

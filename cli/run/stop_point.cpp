@@ -19,14 +19,14 @@
 #include "run/trace/text.hpp"
 #include "sim/core/codec.hpp"
 
-/// For explain/timeline/gdb_printers.py, because only the program knows the type of a payload.
+/// For cli/run/gdb_printers.py, because only the program knows the type of a payload.
 extern "C" [[gnu::used]] const char* faultline_payload_text(const faultline::Payload* payload) {
   static std::string text;
   text = faultline::readable(faultline::json::encode(*payload));
   return text.c_str();
 }
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 extern const char* const gdb_printers;
 
@@ -42,7 +42,7 @@ StopPlace find_stop_place(const Scenario& scenario, bool is_step, std::uint64_t 
   std::optional<Rehearsal> rehearsal;
   if (may_crash) rehearsal.emplace([&] { try_scenario(scenario); });
   const explain::LoggedRun logged(scenario);
-  const std::vector<RunLog::Event>& events = logged.log.events;
+  const std::vector<explain::RunLog::Event>& events = logged.log.events;
   std::size_t event = number;
   if (is_step) {
     const explain::Run run = logged.explained();
@@ -53,8 +53,8 @@ StopPlace find_stop_place(const Scenario& scenario, bool is_step, std::uint64_t 
     event = number > steps.size() ? run.focus->event : steps[number - 1].front().event;
   }
   if (event >= events.size()) return {.problem = fmt::format("the last record is {}", events.size() - 1)};
-  const auto is_effect = [&](const RunLog::Event& e) {
-    return !begins_step(e.kind) && e.process != nobody && e.kind != Kind::Drop && e.cause != RunLog::no_event;
+  const auto is_effect = [&](const explain::RunLog::Event& e) {
+    return !begins_step(e.kind) && e.process != nobody && e.kind != Kind::Drop && e.cause != explain::RunLog::no_event;
   };
   const Time at = events[event].at;
   while (is_effect(events[event])) event = events[event].cause;
@@ -178,4 +178,4 @@ std::shared_ptr<void> stop_actors(const RunArguments& arguments, const Loaded& l
   return stop;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

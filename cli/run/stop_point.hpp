@@ -4,7 +4,7 @@
 #include "run/console/console.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Sets the time and record of a step or record, which takes a run. With --gdb and outside a debugger, it then replaces
 /// this program by gdb, which runs the same command. Throws Misuse.
@@ -13,4 +13,4 @@ void locate_stop(MachineOptions&, const Loaded&, std::uint64_t seed);
 /// Makes the run print all states at the stop, and then end or trap. The result must outlive the run.
 std::shared_ptr<void> stop_actors(const RunArguments&, const Loaded&, const Console&, ScenarioRunOptions&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

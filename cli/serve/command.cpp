@@ -9,7 +9,7 @@
 #include "run/console/problems.hpp"
 #include "sim/core/json.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 class Serve final : public Command {
@@ -74,4 +74,4 @@ class Serve final : public Command {
 
 std::unique_ptr<Command> serve_command() { return std::make_unique<Serve>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -15,7 +15,7 @@
 
 #include "sim/core/lack_of_memory.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 namespace asio = boost::asio;
@@ -211,4 +211,4 @@ void HttpServer::serve(std::chrono::milliseconds patience) {
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 struct HttpRequest {
   std::string method, path, body;  ///< such as "GET" and "/run/3"
@@ -45,4 +45,4 @@ class HttpServer {
   std::unique_ptr<State> state_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

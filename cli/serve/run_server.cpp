@@ -17,7 +17,7 @@
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 namespace fs = std::filesystem;
@@ -65,13 +65,13 @@ std::string run_for_page(std::string_view task) {
     const Loaded& loaded = std::get<Loaded>(read);
     if (changes_machines(loaded))
       return text_of({{"error", "Cannot run, because the browser must not change machines; edit them in the file."}});
-    RunLog log;
+    explain::RunLog log;
     if (const auto from = json::duration_from(order.from), to = json::duration_from(order.to); from && to && from <= to)
       log.window = {Time{*from}, Time{*to}};
     const std::uint64_t seed = number_from(order.seed).value_or(loaded.scenario.seed);
-    PageRun run;
-    const auto trouble =
-        guarded([&] { run = page_run(loaded, run_guarded(loaded, options_for_page(log, seed)), log); });
+    explain::PageRun run;
+    const auto trouble = guarded(
+        [&] { run = explain::page_run(loaded, run_guarded(loaded, explain::options_for_page(log, seed)), log); });
     if (trouble) return text_of({{"error", "Cannot run, because " + *trouble + "."}});
     return text_of({{"name", run.name},
                     {"headline", run.headline},
@@ -164,7 +164,7 @@ std::string RunServer::list_of_scenarios() const {
 void RunServer::answer(const HttpRequest& request, HttpServer::Respond respond) {
   if (request.method == "POST" && request.path == "/run") return start(request.body, std::move(respond));
   if (request.method != "GET") return respond(refusal(405, "Only GET is allowed, and POST for /run."));
-  if (request.path == "/") return respond({.body = page_of("faultline serve", {}, list_of_scenarios())});
+  if (request.path == "/") return respond({.body = explain::page_of("faultline serve", {}, list_of_scenarios())});
   auto ids = ids_in(request.path, "/run/");
   if (ids.empty()) ids = ids_in(request.path, "/runs/");
   if (ids.empty()) return respond({404, "text/plain", "There is no such page. The scenarios are at /."});
@@ -172,7 +172,7 @@ void RunServer::answer(const HttpRequest& request, HttpServer::Respond respond) 
 }
 
 HttpResponse RunServer::page(const std::vector<std::uint64_t>& ids) const {
-  std::vector<PageRun> runs;
+  std::vector<explain::PageRun> runs;
   const Kept* last = nullptr;
   for (const std::uint64_t id : ids) {
     const auto kept = std::ranges::find(kept_, id, &Kept::id);
@@ -185,13 +185,13 @@ HttpResponse RunServer::page(const std::vector<std::uint64_t>& ids) const {
   }
   ordered_json before = ordered_json::array();
   for (const Kept& kept : kept_) before.push_back({{"id", kept.id}, {"file", kept.file}});
-  return {.body = page_of("Two runs", runs,
-                          text_of({{"run", last->id},
-                                   {"runs", before},
-                                   {"file", last->file},
-                                   {"text", last->text},
-                                   {"seed", last->seed},
-                                   {"steering", ordered_json::parse(last->steering)}}))};
+  return {.body = explain::page_of("Two runs", runs,
+                                   text_of({{"run", last->id},
+                                            {"runs", before},
+                                            {"file", last->file},
+                                            {"text", last->text},
+                                            {"seed", last->seed},
+                                            {"steering", ordered_json::parse(last->steering)}}))};
 }
 
 void RunServer::start(const std::string& order, HttpServer::Respond respond) {
@@ -272,4 +272,4 @@ void RunServer::finish(const Answer& answer, Started started) {
   started.respond(json_response(200, {{"run", answer.id}}));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -17,7 +17,7 @@
 #include "explain/html/page.hpp"
 #include "faults/process/workers.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 class RunServer {
  public:
@@ -42,7 +42,7 @@ class RunServer {
   struct Kept {
     std::uint64_t id;
     std::string file, text, seed;
-    PageRun run;
+    explain::PageRun run;
     std::string steering{};  ///< JSON for steering.js
   };
 
@@ -61,4 +61,4 @@ class RunServer {
   std::deque<Kept> kept_;                     // in the order of their ids
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

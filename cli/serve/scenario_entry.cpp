@@ -3,7 +3,7 @@
 #include "sim/process/algorithm_info.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 constexpr std::size_t longest_entry_name = 200, longest_entry_about = 10'000, most_entry_violations = 100;
@@ -72,4 +72,4 @@ ScenarioEntry scenario_entry(const std::variant<std::string, Problem>& read) {
   return entry;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -7,7 +7,7 @@
 
 #include "sim/scenario/problem.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Long texts and lists are cut.
 struct ScenarioEntry {
@@ -21,4 +21,4 @@ struct ScenarioEntry {
 /// `read` is the text of the file, or why there is none. Files that it extends are not read.
 ScenarioEntry scenario_entry(const std::variant<std::string, Problem>& read);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

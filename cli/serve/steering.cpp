@@ -9,7 +9,7 @@
 #include "run/trace/text.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 std::string steered_text(const Loaded& loaded, const std::string& additions, std::uint64_t seed) {
   using nlohmann::ordered_json;
@@ -51,4 +51,4 @@ nlohmann::ordered_json possible_requests(const Loaded& loaded) {
   return lines;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

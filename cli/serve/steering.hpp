@@ -7,7 +7,7 @@
 
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// `additions` is a JSON list of faults and workload lines. The result has no expectation, because that was about
 /// another run. Throws std::invalid_argument if the list is malformed.
@@ -16,4 +16,4 @@ std::string steered_text(const Loaded&, const std::string& additions, std::uint6
 /// A workload line without time and client for each request and command that a client can send.
 nlohmann::ordered_json possible_requests(const Loaded&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -30,7 +30,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 class Shrink final : public Command {
@@ -140,7 +140,7 @@ ShrinkOptions Shrink::limits(Console& console) const {
   if (const auto left = TimeLimit::left()) how.time = time_for_shrinking(*left);
   else how.least_trials = default_least_trials;
   how.progress = [&](const Scenario& s, std::uint64_t trials) {
-    console.show_progress(grouped(trials) + " tries: " + count_of_processes_text(s) + ", " +
+    console.show_progress(grouped(trials) + " tries: " + explain::count_of_processes_text(s) + ", " +
                           counted(s.faults.size(), "fault") + ", " + counted(s.workload.size(), "request"));
   };
   return how;
@@ -168,4 +168,4 @@ int Shrink::write(const ShrunkFailure& small, Console& console) const {
 
 std::unique_ptr<Command> shrink_command() { return std::make_unique<Shrink>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

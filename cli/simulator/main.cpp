@@ -14,7 +14,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/lack_of_memory.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// Under mpirun, each rank would do the whole command alone. That is only a warning, because a script may intend it.
@@ -54,9 +54,7 @@ int run_and_report(int argc, char** argv, Console& console) {
   return own_failure;
 }
 
-}  // namespace
-
-int main(int argc, char** argv, const std::string& called) {
+int run_program(int argc, char** argv, const std::string& called) {
   if (modules().on_demand && argc > 0) modules().on_demand->for_command({argv + 1, argv + argc});
   know_protocols();
   know_checkers();
@@ -72,4 +70,9 @@ int main(int argc, char** argv, const std::string& called) {
   return bad_input;
 }
 
-}  // namespace faultline::tools
+}  // namespace
+}  // namespace faultline::cli
+
+int faultline::tools::main(int argc, char** argv, const std::string& called) {
+  return cli::run_program(argc, argv, called);
+}

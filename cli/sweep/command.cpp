@@ -28,7 +28,7 @@
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 std::vector<std::string> value_names() {
@@ -266,7 +266,7 @@ int SweepCommand::run(Console& console) {
   const Console errors_only{.out = console.err, .err = console.err, .width = console.width, .program = console.program};
   const Console& sentences = json_ ? errors_only : console;
   if (!json_)
-    console.out << console.paint(Style::Bold, title_text(sweep.combinations.front().loaded)) << ": "
+    console.out << console.paint(Style::Bold, explain::title_text(sweep.combinations.front().loaded)) << ": "
                 << counted(sweep.combinations.size(), "combination") << " with seeds " << first << " to " << last
                 << std::endl;
   if (output_) print_resumed(sweep, results, sentences);
@@ -286,4 +286,4 @@ int SweepCommand::run(Console& console) {
 std::unique_ptr<Command> sweep_command() { return std::make_unique<SweepCommand>(nullptr); }
 std::unique_ptr<Command> sweep_command_on(Ranks& ranks) { return std::make_unique<SweepCommand>(&ranks); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

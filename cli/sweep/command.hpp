@@ -3,9 +3,9 @@
 #include "cli/command_line/command.hpp"
 #include "run/sweep/ranks.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// The command with the workers of all ranks. Its option --jobs sets Ranks::jobs. `ranks` must outlive it.
 std::unique_ptr<Command> sweep_command_on(Ranks& ranks);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

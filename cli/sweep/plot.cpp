@@ -8,7 +8,7 @@
 
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 constexpr double left = 84, top = 56, width = 560, height = 220, gap = 34;  // of a panel, in pixels
@@ -178,4 +178,4 @@ std::string to_svg(const Plot& plot) {
   return out + legend(plot) + "</svg>\n";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

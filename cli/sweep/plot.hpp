@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// A median with the quartiles below and above it.
 struct Quartiles {
@@ -27,4 +27,4 @@ struct Plot {
 };
 std::string to_svg(const Plot&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

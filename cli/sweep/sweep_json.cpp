@@ -8,7 +8,7 @@
 #include "explain/summary/json_document.hpp"
 #include "run/system/system_under_test.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 using nlohmann::ordered_json;
@@ -70,15 +70,15 @@ std::string sweep_json(const Sweep& sweep, const std::vector<SweepRow>& rows, co
       if (!row.unmeasured.empty()) one["unmeasured"] = row.unmeasured;
     combinations.push_back(std::move(one));
   }
-  return json_document({{"version", json_output_version},
-                        {"scenario", name_or_stem(first)},
-                        {"file", first.file},
-                        {"seeds", {sweep.first_seed, sweep.last_seed}},
-                        {"done", done},
-                        {"interrupted", done < sweep.runs()},
-                        {"exit", exit_code},
-                        {"combinations", std::move(combinations)}}) +
+  return explain::json_document({{"version", explain::json_output_version},
+                                 {"scenario", name_or_stem(first)},
+                                 {"file", first.file},
+                                 {"seeds", {sweep.first_seed, sweep.last_seed}},
+                                 {"done", done},
+                                 {"interrupted", done < sweep.runs()},
+                                 {"exit", exit_code},
+                                 {"combinations", std::move(combinations)}}) +
          "\n";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

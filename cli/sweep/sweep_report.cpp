@@ -18,7 +18,7 @@
 #include "sim/core/words.hpp"
 #include "sim/process/type_names.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 /// "latency_p99 (ms)"
@@ -177,8 +177,8 @@ void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const st
 void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const std::vector<SweepTally>& tallies,
                  const std::vector<std::size_t>& shown, const Console& console, SweepStatistic statistic) {
   const auto values = values_of({}, sweep.messages);
-  Table table;
-  std::vector<Table::Cell> heading;
+  ConsoleTable table;
+  std::vector<ConsoleTable::Cell> heading;
   for (const std::string& name : short_names(sweep.variations)) heading.push_back({name, Style::Bold, true});
   for (std::size_t i : shown) heading.push_back({title_of(values[i]), Style::Bold, true});
   heading.push_back({"runs", Style::Bold});
@@ -186,7 +186,7 @@ void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const st
   bool has_bound = false;
   for (std::size_t c = 0; c < sweep.combinations.size(); ++c) {
     const auto some = rows_of_combination(rows, c);
-    std::vector<Table::Cell> cells;
+    std::vector<ConsoleTable::Cell> cells;
     for (const std::string& value : sweep.combinations[c].values) cells.push_back({value, Style::Plain, true});
     for (std::size_t i : shown) {
       cells.push_back({cell_text(some, i, values[i].better, statistic), Style::Plain, true});
@@ -221,7 +221,8 @@ void print_sweep(const Sweep& sweep, const std::vector<SweepRow>& rows, const st
 Plot plot_of(const Sweep& sweep, const std::vector<SweepRow>& rows, const std::vector<std::size_t>& shown) {
   const auto names = short_names(sweep.variations);
   const auto& first = sweep.variations.front();
-  Plot plot{.title = title_text(sweep.combinations.front().loaded), .x_label = first.path, .x_values = first.values};
+  Plot plot{
+      .title = explain::title_text(sweep.combinations.front().loaded), .x_label = first.path, .x_values = first.values};
   plot.title += ", seeds " + std::to_string(sweep.first_seed) + " to " + std::to_string(sweep.last_seed);
   // The first variation changes slowest, so the combinations of a line are `lines` apart.
   const std::size_t lines = sweep.combinations.size() / first.values.size();
@@ -243,4 +244,4 @@ Plot plot_of(const Sweep& sweep, const std::vector<SweepRow>& rows, const std::v
   return plot;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

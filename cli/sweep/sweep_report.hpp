@@ -8,7 +8,7 @@
 #include "run/console/console.hpp"
 #include "run/sweep/sweep_results.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// Returns the places of the values in values_of() that the report shows: those of `wanted`, or else the first three
 /// that differ between runs. The values include the numbers of `messages`.
@@ -35,4 +35,4 @@ std::string sweep_json(const Sweep&, const std::vector<SweepRow>&, const std::ve
 /// The first variation is the x axis, and each combination of the others is a line.
 Plot plot_of(const Sweep&, const std::vector<SweepRow>&, const std::vector<std::size_t>& shown);
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <limits>
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 std::span<const SweepRow> rows_of_combination(const std::vector<SweepRow>& rows, std::size_t combination) {
   const auto [first, last] = std::ranges::equal_range(rows, combination, {}, &SweepRow::combination);
@@ -37,4 +37,4 @@ ValueOverRuns value_over_runs(std::span<const SweepRow> rows, std::size_t value,
   return all;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

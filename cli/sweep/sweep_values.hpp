@@ -6,7 +6,7 @@
 #include "run/sweep/sweep.hpp"
 #include "run/sweep/values.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 
 /// A run that lacks a value that ranks systems counts as the worst, so a number
 /// here may be infinite. All are "not a number" if no run counts.
@@ -23,7 +23,4 @@ std::span<const SweepRow> rows_of_combination(const std::vector<SweepRow>&, std:
 /// `value` is a place in SweepRow::values.
 ValueOverRuns value_over_runs(std::span<const SweepRow>, std::size_t value, Better);
 
-/// A sentence if the scenario has machines, and they cannot have the value with this name. Otherwise "".
-std::string why_machines_lack(const Scenario&, const std::string& name);
-
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -8,7 +8,7 @@
 
 #include "run/trace/text.hpp"
 
-namespace faultline {
+namespace faultline::explain {
 namespace {
 
 /// Names the fields that differ between two records, with both values.
@@ -175,4 +175,4 @@ void print(const TraceDiff& diff, const Trace& a, const Trace& b, const Names& l
   print_counts(diff, out);
 }
 
-}  // namespace faultline
+}  // namespace faultline::explain

@@ -5,7 +5,7 @@
 
 #include "sim/trace/trace_file.hpp"
 
-namespace faultline {
+namespace faultline::explain {
 
 /// The differences between two traces, `a` and `b`.
 struct TraceDiff {
@@ -29,4 +29,4 @@ TraceDiff compare(const Trace& a, const Trace& b, const Names& live);
 void print(const TraceDiff& diff, const Trace& a, const Trace& b, const Names& live, std::ostream& out,
            std::size_t context = 5);
 
-}  // namespace faultline
+}  // namespace faultline::explain

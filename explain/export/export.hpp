@@ -4,7 +4,7 @@
 
 #include "sim/trace/trace_file.hpp"
 
-namespace faultline {
+namespace faultline::explain {
 
 // Each function also accepts a damaged trace, and writes the part before the damage. The caller checks `out` for
 // errors. `live` has the protocols of this build, which are needed to decode messages.
@@ -43,4 +43,4 @@ std::string resolved_plan(const Trace& trace);
 /// such as `leader`. Returns a sentence if the trace has no scenario.
 std::optional<std::string> export_scenario(const Trace& trace, std::ostream& out);
 
-}  // namespace faultline
+}  // namespace faultline::explain

@@ -7,7 +7,7 @@
 #include "sim/fault/fault.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline {
+namespace faultline::explain {
 namespace {
 
 void write_machine_of_record(const Record& r, const TraceText& text, std::ostream& out) {
@@ -111,4 +111,4 @@ std::optional<std::string> export_scenario(const Trace& trace, std::ostream& out
   return std::nullopt;
 }
 
-}  // namespace faultline
+}  // namespace faultline::explain

@@ -7,7 +7,7 @@
 #include "run/trace/text.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline {
+namespace faultline::explain {
 namespace {
 
 /// Replaces the characters that have a meaning in mermaid.
@@ -121,4 +121,4 @@ void export_mermaid(const Trace& trace, const Names& live, std::ostream& out, st
   if (!rest.empty()) out << "    Note over " << all << ": " << plain(rest) << '\n';
 }
 
-}  // namespace faultline
+}  // namespace faultline::explain

@@ -6,7 +6,7 @@
 #include "run/trace/text.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline {
+namespace faultline::explain {
 namespace {
 
 /// The time in microseconds, which is the unit of the format: 1234567 ns is 1234.567.
@@ -140,4 +140,4 @@ class Exporter {
 
 void export_perfetto(const Trace& trace, const Names& live, std::ostream& out) { Exporter(trace, live, out).write(); }
 
-}  // namespace faultline
+}  // namespace faultline::explain

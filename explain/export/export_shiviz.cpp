@@ -6,7 +6,7 @@
 #include "run/trace/text.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline {
+namespace faultline::explain {
 namespace {
 
 using VectorClock = std::map<std::string, std::uint64_t>;
@@ -72,4 +72,4 @@ void export_shiviz(const Trace& trace, const Names& live, std::ostream& out) {
   }
 }
 
-}  // namespace faultline
+}  // namespace faultline::explain

@@ -10,7 +10,7 @@
 #include "sim/scenario/file/deploy.hpp"
 #include "sim/scenario/file/read.hpp"
 
-namespace faultline::tla {
+namespace faultline::explain::tla {
 namespace {
 
 struct Specification {
@@ -72,7 +72,7 @@ void require_modelled_faults(const Trace& trace) {
 /// `action`.
 bool unwrap(const std::string& type, const Json& fields, const Algorithm& subject, Action& action) {
   if (std::ranges::count(subject.messages, type, &Type::name) > 0) {
-    action.type = tools::short_name(type);
+    action.type = short_name(type);
     action.fields = fields;
     return true;
   }
@@ -92,7 +92,7 @@ std::optional<Action> read_action(const Record& r, std::size_t position, const N
     throw OutsideSpecification("this program cannot read record " + std::to_string(position));
   if (r.kind == Kind::Send)
     return unwrap(type, Json::parse(body), subject, action) ? std::optional(action) : std::nullopt;
-  action.type = tools::short_name(type);
+  action.type = short_name(type);
   action.fields = Json::parse(body);
   return action;
 }
@@ -168,9 +168,9 @@ std::string say_no_specification(const Algorithm& subject) {
 }
 
 }  // namespace
-}  // namespace faultline::tla
+}  // namespace faultline::explain::tla
 
-namespace faultline {
+namespace faultline::explain {
 
 std::optional<std::string> export_tla(const Trace& trace, const Names& live, std::ostream& out) {
   if (trace.missing) return "A specification cannot check recordings, because they omit some events of the run.";
@@ -200,4 +200,4 @@ std::optional<std::string> export_tla(const Trace& trace, const Names& live, std
   }
 }
 
-}  // namespace faultline
+}  // namespace faultline::explain

@@ -2,7 +2,7 @@
 
 #include "explain/export/tla_run.hpp"
 
-namespace faultline::tla {
+namespace faultline::explain::tla {
 namespace {
 
 std::string to_expression(const Json& value) {
@@ -51,4 +51,4 @@ std::string to_range(std::uint64_t first, std::uint64_t last) {
 
 std::string to_set(const std::set<std::uint32_t>& numbers) { return fmt::format("{{{}}}", fmt::join(numbers, ", ")); }
 
-}  // namespace faultline::tla
+}  // namespace faultline::explain::tla

@@ -7,7 +7,7 @@
 
 #include "sim/trace/record.hpp"
 
-namespace faultline::tla {
+namespace faultline::explain::tla {
 
 using Json = nlohmann::ordered_json;
 
@@ -75,4 +75,4 @@ Translation translate_bracha(const Run&);
 Translation translate_paxos(const Run&);
 Translation translate_raft(const Run&);
 
-}  // namespace faultline::tla
+}  // namespace faultline::explain::tla

@@ -1,7 +1,7 @@
 // The events of each specification in specs/. These functions judge nothing: only TLC says whether an event is allowed.
 #include "explain/export/tla_run.hpp"
 
-namespace faultline::tla {
+namespace faultline::explain::tla {
 
 // ---- specs/TwoPhaseCommit.tla
 
@@ -282,4 +282,4 @@ Translation translate_raft(const Run& run) {
   return RaftTranslator(run).translate();
 }
 
-}  // namespace faultline::tla
+}  // namespace faultline::explain::tla

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 /// Most events of a run are of these kinds.
@@ -42,4 +42,4 @@ std::vector<bool> EventColumns::find_needed(const std::vector<std::size_t>& name
   return is_needed;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -4,7 +4,7 @@
 
 #include "explain/timeline/run_log.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// The events as the page numbers them. The log must outlive this.
 class EventColumns {
@@ -30,4 +30,4 @@ class EventColumns {
   std::vector<std::size_t> events_, causes_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

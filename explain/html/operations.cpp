@@ -10,7 +10,7 @@
 #include "explain/summary/json_document.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 using nlohmann::ordered_json;
 
@@ -95,4 +95,4 @@ std::string operations_of_machines_json(const ClientHistory& clients, const Mach
   return json_document({{"text", text}, {"operations", std::move(rows.rows)}}, -1);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -26,7 +26,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/trace/names.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 using nlohmann::ordered_json;
 
@@ -128,13 +128,12 @@ ordered_json scenario_json(const std::string& text) {
   return scenario.is_object() ? scenario : ordered_json::object();
 }
 
-ordered_json document(const Loaded& loaded, const RunResult& result, const RunLog& log,
-                      const explain::DecisiveStep* decisive) {
+ordered_json document(const Loaded& loaded, const RunResult& result, const RunLog& log, const DecisiveStep* decisive) {
   const Processes& processes = loaded.scenario.processes;
   const VocabularyScope names(vocabulary_of(result.machine_names));
   const std::map<std::uint64_t, ShownFault> faults = show_faults(result.plan, processes.count, log);
   Story story = tell_story(loaded, result, log);
-  add_cause({loaded.scenario, result, log, explain::focus_of(loaded.scenario, result, log)}, decisive, story);
+  add_cause({loaded.scenario, result, log, focus_of(loaded.scenario, result, log)}, decisive, story);
   ordered_json data = common_document(processes, loaded.deployment, *result.measured, log, faults, story);
   data.update({{"name", title_text(loaded)},
                {"system", processes_text(loaded.scenario)},
@@ -193,7 +192,7 @@ PageRun finish_run(ordered_json data, const MachineNames& machines, const RunLog
   const SystemUnderTest& system = system_of(machines);
   data["nouns"] = {{"process", system.words().process}, {"processes", system.words().processes}};
   data["has"] = {{"states", true}, {"logs", false}, {"packets", false}, {"clientProcesses", false}};
-  explain::explainer_of(system).extend_page(machines, log, data, events);
+  explainer_of(system).extend_page(machines, log, data, events);
   if (log.window) data["window"] = {nanoseconds(log.window->from), nanoseconds(std::min(log.window->to, end))};
   const std::string omissions = omissions_text(log, end);
   note += (note.empty() || omissions.empty() ? "" : " ") + omissions;
@@ -225,7 +224,7 @@ ScenarioRunOptions options_for_page(RunLog& log, std::uint64_t seed) {
 }
 
 PageRun page_run(const Loaded& loaded, const RunResult& result, const RunLog& log, const std::string& note,
-                 const explain::DecisiveStep* decisive) {
+                 const DecisiveStep* decisive) {
   PageRun run =
       finish_run(document(loaded, result, log, decisive), result.machine_names, log, result.measured->end, note);
   for (const Finding& f : result.findings)
@@ -237,4 +236,4 @@ PageRun page_run(const UnjudgedRun& run) {
   return finish_run(document(run), run.machines, run.log, run.measured.end, "");
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -6,11 +6,9 @@
 #include "explain/timeline/run_log.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
-namespace explain {
 struct DecisiveStep;
-}
 
 /// A run as a page has it.
 struct PageRun {
@@ -26,7 +24,7 @@ ScenarioRunOptions options_for_page(RunLog&, std::uint64_t seed);
 /// The log must have been a sink of the run, and the run must have been measured.
 /// The page shows `note` above the run, unless it is empty.
 PageRun page_run(const Loaded&, const RunResult&, const RunLog&, const std::string& note = {},
-                 const explain::DecisiveStep* = nullptr);
+                 const DecisiveStep* = nullptr);
 struct UnjudgedRun;
 /// The verdict of the result is "not judged".
 PageRun page_run(const UnjudgedRun&);
@@ -35,4 +33,4 @@ PageRun page_run(const UnjudgedRun&);
 /// JSON that explain/html/web/server.js reads. Such a page may send requests to its server, and no other page may.
 std::string page_of(const std::string& title, const std::vector<PageRun>&, const std::string& server = {});
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -6,13 +6,13 @@
 #include "explain/timeline/stack_text.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 std::string with_period(const std::string& sentence) { return sentence.ends_with('.') ? sentence : sentence + "."; }
 
 /// Returns the position of the entry's line, which is new unless the story has one for its event.
-std::size_t line_of_entry(const explain::Run& run, const explain::Entry& entry, Story& story) {
+std::size_t line_of_entry(const Run& run, const Entry& entry, Story& story) {
   constexpr Duration margin = std::chrono::milliseconds(8);  // a few round trips
   std::vector<StoryLine>& lines = story.lines;
   const auto known =
@@ -35,22 +35,22 @@ std::size_t line_of_entry(const explain::Run& run, const explain::Entry& entry, 
 
 }  // namespace
 
-void add_cause(const explain::Run& run, const explain::DecisiveStep* decisive, Story& story) {
-  for (const explain::TimelineStep& step : explain::select_steps(run))
-    for (const explain::Entry& entry : step) {
-      if (entry.topic != explain::Topic::Evidence && !entry.stack) continue;
+void add_cause(const Run& run, const DecisiveStep* decisive, Story& story) {
+  for (const TimelineStep& step : select_steps(run))
+    for (const Entry& entry : step) {
+      if (entry.topic != Topic::Evidence && !entry.stack) continue;
       StoryLine& line = story.lines[line_of_entry(run, entry, story)];
       if (!entry.stack) continue;
-      for (const std::string& frame : explain::brief_stack(*entry.stack)) line.parts.push_back({"\n\t" + frame});
+      for (const std::string& frame : brief_stack(*entry.stack)) line.parts.push_back({"\n\t" + frame});
     }
   if (!decisive || !decisive->is_sharp()) return;
   story.opening = line_of_entry(run, *decisive->step, story);
   StoryLine& line = story.lines[story.opening];
   line.parts.insert(line.parts.begin(), {"The decisive step: "});
-  const std::vector<std::string> sentences = explain::sentences_of(*decisive);
+  const std::vector<std::string> sentences = sentences_of(*decisive);
   constexpr std::size_t longest = 170;  // six lines of the narrow column
   for (const std::string& sentence : std::span(sentences).subspan(1))
     line.parts.push_back({"\n\t" + capitalized(with_period(shortened(sentence, longest)))});
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

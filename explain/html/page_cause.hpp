@@ -4,9 +4,9 @@
 #include "explain/html/story/page_story.hpp"
 #include "explain/timeline/decisive_step.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// The report then opens at the decisive step, or else where it did before.
-void add_cause(const explain::Run&, const explain::DecisiveStep*, Story&);
+void add_cause(const Run&, const DecisiveStep*, Story&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

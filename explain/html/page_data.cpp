@@ -7,7 +7,7 @@
 #include "explain/html/page_file.hpp"
 #include "sim/core/json.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 using nlohmann::ordered_json;
 
@@ -140,4 +140,4 @@ std::string pack_run(const ordered_json& document, const EventColumns& events, c
   return out.finish();
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

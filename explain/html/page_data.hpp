@@ -5,7 +5,7 @@
 
 #include "explain/html/event_columns.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// Returns what pack_for_page() returns for the object `document` with four more members: "events", "bodies", "states",
 /// and "history" if the document has none. They are large, so they are never in memory as JSON.
@@ -14,4 +14,4 @@ namespace faultline::tools {
 /// each event that the document names in a member "record".
 std::string pack_run(const nlohmann::ordered_json& document, const EventColumns&, const RunLog&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -13,7 +13,7 @@
 #include "explain/html/page.hpp"
 #include "sim/scenario/machines/request_text.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 // The files of explain/html/web, which cmake/page.cmake embeds.
 extern const char* const page_template;
 extern const char* const page_style;
@@ -118,4 +118,4 @@ std::string page_of(const std::string& title, const std::vector<PageRun>& runs, 
                                  {"DATA", data}});
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

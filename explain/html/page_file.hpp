@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// Compresses JSON with gzip, and returns it in base64. explain/html/web/data.js unpacks it.
 std::string pack_for_page(std::string_view json);
@@ -28,4 +28,4 @@ class PagePacker {
   std::string packed_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

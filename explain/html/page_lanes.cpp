@@ -5,7 +5,7 @@
 
 #include "explain/timeline/fault_spans.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 using nlohmann::ordered_json;
 
@@ -114,4 +114,4 @@ ordered_json page_regions(const Scenario& scenario) {
   return regions;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -7,7 +7,7 @@
 #include "explain/timeline/run_log.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// The colour of each type of message. Most messages of a run are of few types, and these have colour 0. The most
 /// frequent of the other types have the colours 1 to 4.
@@ -22,4 +22,4 @@ nlohmann::ordered_json page_operations(const Measurements&, const RunLog&);
 /// [name, processes]
 nlohmann::ordered_json page_regions(const Scenario&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -7,10 +7,10 @@
 #include "explain/timeline/text.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
-nlohmann::ordered_json sequence_row_json(const char* kind, const explain::Entry& entry) {
+nlohmann::ordered_json sequence_row_json(const char* kind, const Entry& entry) {
   return {{"kind", kind},
           {"at", entry.at.time_since_epoch().count()},
           {"record", entry.event},
@@ -21,14 +21,13 @@ nlohmann::ordered_json sequence_row_json(const char* kind, const explain::Entry&
 }  // namespace
 
 nlohmann::ordered_json sequence_json(const Scenario& scenario, const RunResult& result, const RunLog& log) {
-  using explain::Topic;
   constexpr std::size_t longest_line = 260;  // as in other headlines
   if (log.calls.empty()) return nullptr;
-  const explain::Run run{scenario, result, log, explain::first_violation(result, log)};
-  const auto sequence = explain::build_sequence(run, explain::build_timeline(run));
+  const Run run{scenario, result, log, first_violation(result, log)};
+  const auto sequence = build_sequence(run, build_timeline(run));
   if (!sequence) return nullptr;
   auto rows = nlohmann::ordered_json::array();
-  for (const explain::SequenceRow& row : sequence->rows) {
+  for (const SequenceRow& row : sequence->rows) {
     const Topic topic = row.entry.topic;
     rows.push_back(sequence_row_json(topic == Topic::Call  ? "call"
                                      : topic == Topic::Log ? "line"
@@ -40,10 +39,10 @@ nlohmann::ordered_json sequence_json(const Scenario& scenario, const RunResult& 
                           {"hasResponse", row.has_response},
                           {"isFailed", row.is_failed}});
   }
-  const std::string line = printable(shortened(explain::find_failing_line(run).value().text, longest_line));
+  const std::string line = printable(shortened(find_failing_line(run).value().text, longest_line));
   const std::string conclusion = run.focus->check + " is violated" + (line.empty() ? "" : ": " + line);
   rows.push_back(sequence_row_json("violation", run.entry(Topic::Violation, run.focus->event, conclusion)));
   return {{"ids", sequence->ids}, {"headline", line.empty() ? "" : conclusion}, {"rows", std::move(rows)}};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

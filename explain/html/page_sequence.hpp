@@ -5,9 +5,9 @@
 #include "explain/timeline/run_log.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// Returns null unless decoded calls explain the run's first violation.
 nlohmann::ordered_json sequence_json(const Scenario&, const RunResult&, const RunLog&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -15,7 +15,7 @@
 #include "sim/scenario/file/read.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 /// The parts of the scenario that this program can read. The records say how many processes there were.
@@ -81,25 +81,25 @@ ShownFault show_stored_fault(const Record& r, std::uint32_t processes) {
 Story summarize_records(const Scenario& scenario, const UnjudgedRun& stored) {
   RunResult no_verdicts;
   no_verdicts.machine_names = stored.machines;
-  const explain::Run run{scenario, no_verdicts, stored.log, std::nullopt, stored.faults};
+  const Run run{scenario, no_verdicts, stored.log, std::nullopt, stored.faults};
   const auto& events = stored.log.events;
   const auto count = [&](Kind kind, const char* noun) {
     return counted(static_cast<std::uint64_t>(std::ranges::count(events, kind, &RunLog::Event::kind)), noun);
   };
-  explain::Timeline timeline = explain::build_timeline(run);
+  Timeline timeline = build_timeline(run);
   for (const auto& [kind, noun, place] : {std::tuple(Kind::Request, "request", "at"), {Kind::Send, "message", "from"}})
     if (const auto first = std::ranges::find(events, kind, &RunLog::Event::kind); first != events.end())
       timeline.push_back(
-          run.entry(explain::Topic::Step, static_cast<std::size_t>(first - events.begin()),
+          run.entry(Topic::Step, static_cast<std::size_t>(first - events.begin()),
                     fmt::format("the first of {} was {}, {} {}", count(kind, noun),
                                 short_name(stored.log.types.texts()[first->type]), place, run.name(first->process))));
   const bool was_interrupted = events.back().number == static_cast<std::uint64_t>(EndReason::Interrupted);
   std::string end = was_interrupted ? "the run was interrupted" : "the run ended";
   if (events.back().kind != Kind::End) end = "the records end here, before the end of the run";
-  timeline.push_back(run.entry(explain::Topic::Step, events.size() - 1, end + ". No property was checked"));
+  timeline.push_back(run.entry(Topic::Step, events.size() - 1, end + ". No property was checked"));
 
   Story story;
-  explain::add_html_lines(run, timeline, stored.measured.end, story.lines);
+  add_html_lines(run, timeline, stored.measured.end, story.lines);
   story.lines.back().tone = Tone::Open;
   story_lines::keep_the_best(story.lines, Time{}, {});
   for (const Tone tone : {Tone::Fault, Tone::Broken})
@@ -136,4 +136,4 @@ UnjudgedRun make_unjudged_run(const StoredRun& stored, const std::string& why) {
   return run;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -6,7 +6,7 @@
 #include "explain/timeline/faults.hpp"
 #include "run/single/stored_run.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// It has no verdicts, no leaders and no states of processes, because these need the code of the protocol.
 struct UnjudgedRun {
@@ -26,4 +26,4 @@ struct UnjudgedRun {
 /// The trace must have a record. `why` says why the run is not executed again, and follows "because" in a sentence.
 UnjudgedRun make_unjudged_run(const StoredRun&, const std::string& why);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -11,7 +11,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/limits.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 /// The operations of one kind, of all clients or of those in one region.
@@ -56,15 +56,16 @@ bool print_operation_table(const std::vector<OperationRow>& rows, const Console&
       counts.push_back(count);
   const bool has_latency =
       std::ranges::any_of(rows, [](const OperationRow& row) { return row.counts.latency.max > Duration{}; });
-  Table table;
-  std::vector<Table::Cell> heading{{""}};
+  ConsoleTable table;
+  std::vector<ConsoleTable::Cell> heading{{""}};
   for (const Count& count : counts) heading.push_back({count.first, Style::Dim, true});
   for (const std::string_view quantile : Limits::quantiles)
     if (has_latency) heading.push_back({std::string(quantile), Style::Dim, true});
   table.row(std::move(heading));
   bool has_lower_bound = false;
   for (const OperationRow& row : rows) {
-    std::vector<Table::Cell> cells{{row.counts.kind + (row.region.empty() ? "" : " in " + printable(row.region))}};
+    std::vector<ConsoleTable::Cell> cells{
+        {row.counts.kind + (row.region.empty() ? "" : " in " + printable(row.region))}};
     for (const Count& count : counts) cells.push_back({grouped(row.counts.*count.second), Style::Plain, true});
     for (const std::string_view quantile : Limits::quantiles) {
       if (!has_latency) break;
@@ -165,4 +166,4 @@ void add_clients_json(const Measurements& m, nlohmann::ordered_json& report) {
   if (!m.unmeasured.empty()) report["unmeasured"] = m.unmeasured;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

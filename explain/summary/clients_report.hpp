@@ -6,7 +6,7 @@
 #include "run/console/console.hpp"
 #include "run/trace/machine_words.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// Prints a table with a row for each kind of operation, and one for each region if several regions have clients.
 void print_operations(const Measurements&, const MachineNames&, const Console&);
@@ -15,4 +15,4 @@ void print_deliveries(const Measurements&, const Console&);
 /// Adds "operations" to the report, and "regions", "deliveries" and "unmeasured" if the run has them.
 void add_clients_json(const Measurements&, nlohmann::ordered_json& report);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

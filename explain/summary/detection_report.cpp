@@ -7,7 +7,7 @@
 #include "check/measure/detection.hpp"
 #include "run/console/measured_text.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 constexpr std::size_t most_detector_lines = 4;
@@ -96,4 +96,4 @@ void add_detection_json(const Measurements& m, nlohmann::ordered_json& report) {
                          {"crashes", crashes}};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -2,7 +2,7 @@
 
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 std::string_view ending(EndReason reason) {
@@ -30,4 +30,4 @@ std::string how_run_ended(const RunResult& result) {
          "; the final-read phase began at " + time_text(early->at);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

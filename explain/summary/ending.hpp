@@ -2,9 +2,9 @@
 #pragma once
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// Such as "at its time limit".
 std::string how_run_ended(const RunResult&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -3,7 +3,7 @@
 #include "check/judge/missed_plan.hpp"
 #include "sim/fault/trigger_moment.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 std::string missed_in_words(const FaultTrigger& trigger, const TriggerReport& report) {
@@ -62,4 +62,4 @@ std::vector<std::string> triggers_in_words(const Fault& fault, const FaultReport
   return all;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

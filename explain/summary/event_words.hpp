@@ -6,7 +6,7 @@
 #include "sim/engine/facts.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// The event as it happened: "2ms after process 1 sends Vote to process 2".
 std::string happened_in_words(const FaultTrigger&, ProcessId process, ProcessId peer);
@@ -24,4 +24,4 @@ inline Time beginning_of(const Fault& fault, const FaultReport& report) {
 /// What became of the triggers of a fault: "began when ...", "ended when ...", "was to end when ..., but ...".
 std::vector<std::string> triggers_in_words(const Fault&, const FaultReport&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -7,7 +7,7 @@
 #include "run/trace/stored_notes.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 std::vector<std::string> joined_gaps(const std::vector<std::string>& gaps) {
   constexpr std::size_t most_names = 5;
@@ -44,4 +44,4 @@ void warn_of_gaps(const std::vector<std::string>& all, const Console& console) {
   complain("warning: the simulation may differ from Linux: " + gaps.front() + more, console);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -5,7 +5,7 @@
 
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// Joins the gaps that differ only in their machine: "on db0 and db1, a program made ...".
 std::vector<std::string> joined_gaps(const std::vector<std::string>& gaps);
@@ -14,4 +14,4 @@ void print_gaps(const std::vector<std::string>& gaps, const Console&);
 /// The same as warnings on the error stream, for a report of one line.
 void warn_of_gaps(const std::vector<std::string>& gaps, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// Like dump(), but a byte that is no UTF-8 becomes U+FFFD and no exception. An `indent` of -1 gives one line.
 inline std::string json_document(const nlohmann::ordered_json& json, int indent = 2) {
@@ -14,4 +14,4 @@ inline std::string json_document(const nlohmann::ordered_json& json, int indent 
 /// new version (docs/reference/compatibility.md).
 inline constexpr int json_output_version = 1;
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

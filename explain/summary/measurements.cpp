@@ -20,7 +20,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 using nlohmann::ordered_json;
@@ -132,7 +132,7 @@ void print_leaders(const Measurements& m, const MachineNames& machines, const Co
                 << " became leader, for at most " << rounded(longest->to - longest->from) << "; the last " << most
                 << ":\n";
   }
-  Table table;
+  ConsoleTable table;
   for (std::size_t i = skipped; i < m.leaderships.size(); ++i) {
     const Leadership& l = m.leaderships[i];
     const std::string to = l.to >= m.end ? "to the end" : "to " + rounded(l.to);
@@ -170,7 +170,7 @@ static void print_longest_queue(const std::optional<LongestQueue>& queue, const 
 static void print_protocol_metrics(const Measurements& m, const Console& console) {
   if (m.metrics.empty()) return;
   console.heading("Metrics");
-  Table table;
+  ConsoleTable table;
   for (const auto& [name, samples] : m.metrics)
     table.row({{name}, {counted(samples.size(), "sample"), Style::Plain, true}, {metric_summary(samples)}});
   table.print(console);
@@ -309,4 +309,4 @@ std::string bytes_text(std::uint64_t bytes) {
   return text;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

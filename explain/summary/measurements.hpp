@@ -5,7 +5,7 @@
 #include "run/console/console.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// Prints operations with their latencies, outages and leaders. Prints nothing if there were none.
 void print_measurements(const RunResult&, const Console&);
@@ -29,4 +29,4 @@ std::vector<MessageSum> sum_by_message(const std::vector<Traffic>&);
 /// "512 bytes", "1.23 MB"
 std::string bytes_text(std::uint64_t bytes);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

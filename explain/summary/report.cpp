@@ -23,7 +23,7 @@
 #include "sim/core/units.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 std::string times(std::uint64_t judged) {
@@ -91,7 +91,7 @@ void print_inner(const std::vector<const Finding*>& findings, const Console& con
   }
   if (modules.empty()) return;
   console.heading("Lower layers");
-  Table table;
+  ConsoleTable table;
   for (const ModuleSum& m : modules)
     table.row({{std::string(name_of(m.worst())), style_of(m.worst())},
                {m.place},
@@ -168,7 +168,7 @@ void print_messages(const RunResult& result, const Console& console) {
   const std::uint64_t gone = c.delivered + c.lost + c.cut + c.to_down + c.queue_full + c.withheld;
   if (c.sent + c.duplicated > gone) also(c.sent + c.duplicated - gone, "still in flight");
   console.out << "  " << line << '\n';
-  Table table;
+  ConsoleTable table;
   constexpr std::size_t most = 8;
   const std::vector<MessageSum> messages = sum_by_message(result.traffic);
   for (std::size_t i = 0; i < std::min(most, messages.size()); ++i) {
@@ -232,7 +232,7 @@ void print_header(const Loaded& loaded, std::uint64_t seed, const Console& conso
 static void print_limits(const RunResult& result, const Console& console) {
   if (result.limits.empty()) return;
   console.heading("Bounds");
-  Table table;
+  ConsoleTable table;
   for (const LimitFinding& limit : result.limits)
     table.row({{limit.holds ? "ok" : "missed", limit.holds ? Style::Good : Style::Bad},
                {limit.name},
@@ -250,7 +250,7 @@ static void print_limits(const RunResult& result, const Console& console) {
 void print_faults(const RunResult& result, const Console& console) {
   if (result.faults.empty()) return;
   console.heading("Faults");
-  Table table;
+  ConsoleTable table;
   bool has_idle_slow_disk = false, has_idle_restart = false;
   const MachineNames& machines = result.machine_names;
   for (const FaultReport& report : result.faults) {
@@ -258,7 +258,7 @@ void print_faults(const RunResult& result, const Console& console) {
     const auto at = fault.find("at");
     std::string time = at == fault.end() ? "" : at->is_string() ? at->get<std::string>() : at->dump();
     if (fault.contains("when")) time = report.began_at ? time_text(*report.began_at) : "-";
-    Table::Cell effect{report.what + ": " + grouped(report.effects)};
+    ConsoleTable::Cell effect{report.what + ": " + grouped(report.effects)};
     if (!report.began) effect = {"never began: " + why_never_began(report), Style::Doubt};
     else if (report.effects == 0) effect = {"warning: did nothing (" + report.what + ": 0)", Style::Doubt};
     const std::string rest = fault_rest(with_names(fault, machines));
@@ -303,7 +303,7 @@ void print_details(const Loaded& loaded, const RunResult& result, const Console&
   const double span = std::chrono::duration<double>(result.facts.end.time_since_epoch()).count();
   const double ratio = result.real_seconds > 0 ? span / result.real_seconds : 0;
   console.out << '\n';
-  Table table;
+  ConsoleTable table;
   std::string work = counted(c.requests, "request") + ", " + counted(c.indications, "indication");
   if (c.skipped) work += "; " + counted(c.skipped, "request") + " found a process down";
   if (c.abandoned) work += "; " + counted(c.abandoned, "request") + " without a response, because the process crashed";
@@ -364,4 +364,4 @@ void print_verdict(const Loaded& loaded, const RunResult& result, const Console&
   for (const std::string& surprise : result.surprises) console.out << "not as expected: " << surprise << '\n';
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

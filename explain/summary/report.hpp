@@ -7,7 +7,7 @@
 #include "run/single/run_scenario.hpp"
 #include "run/single/verify.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// What a scenario is called: its name, or else its file.
 std::string title_text(const Loaded&);
@@ -34,4 +34,4 @@ nlohmann::ordered_json report_json(const Loaded&, const RunResult&);
 std::string divergence_json(const Loaded&, std::uint64_t seed, const Divergence&);
 
 Style style_of(Verdict);
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -9,7 +9,7 @@
 #include "sim/fault/fault.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 using nlohmann::ordered_json;
 
@@ -129,4 +129,4 @@ std::string divergence_json(const Loaded& loaded, std::uint64_t seed, const Dive
   return json_document(report) + "\n";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -6,7 +6,7 @@
 #include "run/trace/text.hpp"
 #include "sim/process/algorithm_info.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 /// Null if no algorithm of the catalogue sends such messages.
@@ -41,4 +41,4 @@ std::string timer_in_story(PayloadView timer, std::size_t width) {
   return payload_in_story(timer, width) + (end == std::string::npos ? "" : " of " + type.substr(0, end));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -4,7 +4,7 @@
 
 #include "check/measure/message_names.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// The message of a protocol inside the envelopes of links. Anything else is returned as it is.
 PayloadView without_envelopes(PayloadView message);
@@ -14,4 +14,4 @@ std::string payload_in_story(PayloadView, std::size_t width);
 /// The same with the algorithm that declares the timer, because many have one of that name: Timeout{} of Raft
 std::string timer_in_story(PayloadView, std::size_t width);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

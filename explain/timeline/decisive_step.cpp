@@ -16,7 +16,7 @@
 #include "sim/process/handler_call.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 constexpr Duration instant{1};
@@ -207,4 +207,4 @@ std::vector<std::string> sentences_of(const DecisiveStep& found) {
 
 std::string text_of(const DecisiveStep& found) { return fmt::format("{}", fmt::join(sentences_of(found), "\n   ")); }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

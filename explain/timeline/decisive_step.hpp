@@ -10,7 +10,7 @@
 
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 inline constexpr std::chrono::seconds default_branching_time{15};
 
@@ -43,4 +43,4 @@ std::vector<std::string> sentences_of(const DecisiveStep&);
 /// The same as one text for print_steps().
 std::string text_of(const DecisiveStep&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -4,7 +4,7 @@
 
 #include "run/console/measured_text.hpp"
 
-namespace faultline::tools::story_lines {
+namespace faultline::explain::story_lines {
 
 std::string length(Duration span) {
   std::string text = approximate(std::chrono::duration<double>(span).count());
@@ -29,4 +29,4 @@ std::vector<const Finding*> violations_by_weight(const RunResult& result) {
   return violated;
 }
 
-}  // namespace faultline::tools::story_lines
+}  // namespace faultline::explain::story_lines

@@ -2,7 +2,7 @@
 #pragma once
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools::story_lines {
+namespace faultline::explain::story_lines {
 
 /// "3 s", "28.8 ms"
 std::string length(Duration);
@@ -11,4 +11,4 @@ std::string length(Duration);
 /// that names more processes comes first.
 std::vector<const Finding*> violations_by_weight(const RunResult&);
 
-}  // namespace faultline::tools::story_lines
+}  // namespace faultline::explain::story_lines

@@ -5,7 +5,7 @@
 #include "explain/timeline/steps.hpp"
 #include "explain/violation/notes.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 void Explainer::add_entries(const Run& run, Timeline& timeline) const {
   add_steps(run, timeline);
@@ -27,4 +27,4 @@ const Explainer& explainer_of(const SystemUnderTest& system) {
   return system.explainer() != nullptr ? *system.explainer() : of_actors;
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

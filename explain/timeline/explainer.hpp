@@ -4,11 +4,9 @@
 #include "explain/violation/notes.hpp"
 #include "run/system/system_under_test.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 class EventColumns;
-
-namespace explain {
 
 /// The base class explains actors, by their messages and states.
 class Explainer {
@@ -33,6 +31,4 @@ class Explainer {
 
 const Explainer& explainer_of(const SystemUnderTest&);
 
-}  // namespace explain
-
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -7,7 +7,7 @@
 #include "run/trace/stored_notes.hpp"
 #include "sim/fault/call_pattern.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 std::string_view without_timestamp(std::string_view text) {
@@ -81,4 +81,4 @@ std::optional<FailingLine> find_failing_line(const Run& run) {
                      failure.at};
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -4,7 +4,7 @@
 
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 using Terms = std::set<std::string>;
 
@@ -24,4 +24,4 @@ struct FailingLine {
 /// Returns nothing for a violation that the clients' history shows, which has an explanation of its own.
 std::optional<FailingLine> find_failing_line(const Run&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

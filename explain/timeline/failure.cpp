@@ -9,7 +9,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/codec.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 /// Of several instances of a module, the one with the failure's own text is preferred.
@@ -23,10 +23,9 @@ const Finding* find_finding_of(const Failure& failure, const RunResult& result) 
 }
 
 FailureText rerun_failure(const Scenario& scenario, const Failure& failure) {
-  const explain::LoggedRun run(scenario);
+  const LoggedRun run(scenario);
   const std::size_t event = run.log.event_of(failure.record > 0 ? std::optional(failure.record) : std::nullopt);
-  FailureText text{
-      explain::text_lines({scenario, run.result, run.log, explain::Focus{failure.check, event, failure.liveness}})};
+  FailureText text{text_lines({scenario, run.result, run.log, Focus{failure.check, event, failure.liveness}})};
   const Finding* const finding = find_finding_of(failure, run.result);
   if (!finding) return text;
   if (finding->verdict == Verdict::Violated && finding->text == failure.text) text.digest = run.result.digest;
@@ -57,12 +56,12 @@ FailureText explain_failure(const Scenario& scenario, const Failure& failure, co
   lines.erase(lines.begin(), lines.end() - static_cast<std::ptrdiff_t>(std::min(most, lines.size())));
   lines.push_back(failure.is_inconclusive
                       ? fmt::format("so {} is inconclusive: {}", name_of(failure), readable(failure.text))
-                      : explain::conclusion(name_of(failure), failure.text));
-  return {explain::numbered(std::move(lines)), std::move(notes), digest};
+                      : conclusion(name_of(failure), failure.text));
+  return {numbered(std::move(lines)), std::move(notes), digest};
 }
 
 std::vector<std::string> notes_of_schedule(const Scenario& scenario, const Finding& of_search) {
   return rerun_failure(scenario, {place_without_keys(of_search.module), of_search.check, "", of_search.text}).notes;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

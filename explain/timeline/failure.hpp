@@ -6,7 +6,7 @@
 
 #include "faults/workers/trial.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 struct FailureText {
   std::vector<std::string> steps{};       ///< numbered; the last one is the violation
@@ -23,4 +23,4 @@ FailureText explain_failure(const Scenario&, const Failure&, const std::function
 /// delay messages for longer than the algorithm assumes.
 std::vector<std::string> notes_of_schedule(const Scenario&, const Finding& of_search);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

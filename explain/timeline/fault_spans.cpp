@@ -5,7 +5,7 @@
 #include "explain/timeline/emphasis.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 std::map<std::uint64_t, FaultSpan> find_fault_spans(const std::map<std::uint64_t, ShownFault>& shown,
                                                     const RunLog& log) {
@@ -61,4 +61,4 @@ std::string length_in_words(const FaultSpan& span, const RunLog& log) {
   return ", for " + story_lines::length(span.to - span.from) + (ends_in_crash ? ", until a crash" : "");
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

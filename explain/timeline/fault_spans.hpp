@@ -6,7 +6,7 @@
 #include "explain/timeline/faults.hpp"
 #include "explain/timeline/run_log.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 struct FaultSpan {
   std::size_t event = 0;                  ///< in the log, at which the fault began
@@ -26,4 +26,4 @@ std::map<std::uint64_t, ShownFault> show_faults(const std::vector<Fault>& plan, 
 /// What follows the sentence of a fault, such as ", for 2 s". Empty if the fault has no length.
 std::string length_in_words(const FaultSpan&, const RunLog&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

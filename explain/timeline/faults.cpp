@@ -5,7 +5,7 @@
 #include "sim/core/vocabulary.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// The processes of all sides that are no majority.
 static std::vector<ProcessId> outside_of_majority(std::vector<Target> sides, const std::vector<ProcessId>& others,
@@ -67,4 +67,4 @@ ShownFault show_fault(const Fault& fault, std::uint32_t processes) {
   return shown;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -5,7 +5,7 @@
 
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// The processes that a fault hits, as resolved. Of a partition, the smaller side, or all minorities.
 std::vector<ProcessId> hit_by(const Fault&, std::uint32_t processes);
@@ -21,4 +21,4 @@ struct ShownFault {
 /// The targets of the fault must be resolved.
 ShownFault show_fault(const Fault&, std::uint32_t processes);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

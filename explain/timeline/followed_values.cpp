@@ -9,7 +9,7 @@
 #include "sim/fault/call_pattern.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 /// Only the ratios matter. They were chosen on a double charge, a lost job and an expired lock of examples/shop.
@@ -313,4 +313,4 @@ std::optional<FollowedValues> follow_values(const Run& run, std::size_t room) {
   return line ? ValueFollower(run, *line).follow(room) : std::nullopt;
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -7,7 +7,7 @@
 #pragma once
 #include "explain/timeline/hit_calls.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 /// A call or a log line.
 struct FollowedStep {
@@ -30,4 +30,4 @@ struct FollowedValues {
 /// The run must have a focus. Returns nothing if its violation has no evident relation to a decoded call.
 std::optional<FollowedValues> follow_values(const Run&, std::size_t room);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -8,7 +8,7 @@
 #include "run/trace/text.hpp"
 #include "sim/fault/call_pattern.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 const RunLog::Call* find_call_of_trigger(const RunLog& log, const FaultTrigger& trigger, const TriggerReport& report) {
@@ -83,4 +83,4 @@ const RunLog::Call* find_error_response(const RunLog& log, ProcessId client, Tim
   return last && last->is_error && last->returned <= to ? last : nullptr;
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -2,7 +2,7 @@
 #pragma once
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 struct HitCall {
   enum class Fate : std::uint8_t {
@@ -23,4 +23,4 @@ std::optional<HitCall> find_hit_call(const Run&, std::uint64_t line);
 /// Returns the last call of a client between two times if its response is an error, and otherwise null.
 const RunLog::Call* find_error_response(const RunLog&, ProcessId client, Time from, Time to);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

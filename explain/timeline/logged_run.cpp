@@ -12,7 +12,7 @@
 #include "run/trace/text.hpp"
 #include "sim/scenario/file/deploy.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 class StopPoller final : public Sink {
@@ -78,4 +78,4 @@ const Finding& finding_of_focus(const Run& run) {
   });
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -2,7 +2,7 @@
 #pragma once
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 class LoggedRun {
  public:
@@ -22,4 +22,4 @@ class LoggedRun {
 /// The violation of the run's focus.
 const Finding& finding_of_focus(const Run&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -7,7 +7,7 @@
 #include "run/trace/text.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 /// The end of a long result matters as much as its beginning, because the latest elements are there.
@@ -181,4 +181,4 @@ std::string words_for_history_line(std::string_view line) {
   return text;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

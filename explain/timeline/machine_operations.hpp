@@ -8,7 +8,7 @@
 #include "check/machines/machine_history.hpp"
 #include "run/trace/machine_words.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// Must get all records of a run, and then its judge.
 class MachineOperations final : public Sink {
@@ -86,4 +86,4 @@ class MachineOperations final : public Sink {
 /// An event of the history without its client, such as "asks db0: write k0 3" or "gets ok from db0: read k0 null".
 std::string words_for_history_line(std::string_view line);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

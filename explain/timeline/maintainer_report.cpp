@@ -10,7 +10,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/safe_text.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 std::string escaped_for_markdown(const std::string& text) {
@@ -74,4 +74,4 @@ std::string maintainer_report(const Run& run, const std::vector<std::string>& no
   return terminal_text(text);
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

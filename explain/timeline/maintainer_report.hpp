@@ -2,7 +2,7 @@
 #pragma once
 #include "explain/timeline/decisive_step.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 /// The run must have a focus.
 std::string maintainer_report(const Run&, const std::vector<std::string>& notes, const std::optional<DecisiveStep>&);
@@ -13,4 +13,4 @@ std::string describe_protocol(const Scenario&);
 /// The lines as a fenced block, each with this indentation.
 std::string code_block(const std::vector<std::string>& lines, const std::string& indent = "");
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

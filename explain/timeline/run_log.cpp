@@ -18,7 +18,7 @@
 #include "sim/fault/machine_event.hpp"
 #include "sim/trace/names.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 /// If a list is longer than its limit, the page shows only its last elements.
@@ -84,9 +84,7 @@ std::uint32_t TextTable::add(const std::string& text) {
 
 RunLog::RunLog(const Scenario& scenario, Scope wanted) : scope(wanted) { prepare(scenario); }
 
-void RunLog::prepare(const Scenario& scenario) {
-  explain::explainer_of(system_of(scenario)).prepare_log(scenario, *this);
-}
+void RunLog::prepare(const Scenario& scenario) { explainer_of(system_of(scenario)).prepare_log(scenario, *this); }
 
 void RunLog::see(const Judge& judge) {
   if (operations) operations->see(judge);
@@ -359,4 +357,4 @@ std::optional<std::size_t> RunLog::event_at(ProcessId p, Time at) const {
   return static_cast<std::size_t>(event - events.begin());
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -12,7 +12,7 @@
 #include "sim/machines/stack_event.hpp"
 #include "sim/trace/record_index.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// The state of a process as JSON in ASCII. Of a list with more than 100 elements, only the end is there. If `phase` is
 /// not null, it becomes the first enumerator in the state, such as "Candidate".
@@ -47,7 +47,7 @@ class RunLog final : public Sink, public Observer {
   /// A packet of a machine, without its bytes.
   struct SentPacket {
     std::size_t event = 0;  ///< its Send
-    nodes::Packet::Kind kind{};
+    Packet::Kind kind{};
     std::uint16_t from_port = 0, to_port = 0;
     std::uint64_t sequence = 0, size = 0;
   };
@@ -193,4 +193,4 @@ class RunLog final : public Sink, public Observer {
   std::map<std::pair<ProcessId, std::uint64_t>, std::size_t> open_calls_;  // in `calls`, by caller and CallEvent::id
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

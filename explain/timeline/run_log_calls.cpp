@@ -2,7 +2,7 @@
 #include "explain/timeline/outline_limits.hpp"
 #include "explain/timeline/run_log.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 void RunLog::observe_call(const CallEvent& call) {
   const std::size_t event = events.empty() ? 0 : event_of(call.record);
@@ -25,4 +25,4 @@ void RunLog::observe_stack(const StackEvent& stack) {
   stacks.push_back({events.size(), stack.at, stack.process, stack.program, stack.signal, stack.unwind()});
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

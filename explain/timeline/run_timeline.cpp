@@ -2,7 +2,7 @@
 
 #include "explain/timeline/text.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 class LoggedTimeline final : public RunTimeline {
@@ -14,13 +14,13 @@ class LoggedTimeline final : public RunTimeline {
     if (!log_.events.empty()) log_.see(judge);
   }
   std::vector<std::string> explain(const RunResult& result, const Console* console) const override {
-    const auto focus = explain::focus_of(scenario_, result, log_);
+    const auto focus = focus_of(scenario_, result, log_);
     if (!focus) return {};
-    std::vector<std::string> lines = explain::text_lines({scenario_, result, log_, focus});
-    if (console != nullptr) explain::print_timeline(lines, *focus, *console);
+    std::vector<std::string> lines = text_lines({scenario_, result, log_, focus});
+    if (console != nullptr) print_timeline(lines, *focus, *console);
     for (const Finding& f : result.findings)
-      if (f.verdict == Verdict::Violated) lines.push_back(explain::conclusion(f.check, f.text));
-    return explain::numbered(std::move(lines));
+      if (f.verdict == Verdict::Violated) lines.push_back(conclusion(f.check, f.text));
+    return numbered(std::move(lines));
   }
 
  private:
@@ -34,4 +34,4 @@ std::shared_ptr<RunTimeline> make_run_timeline(const Scenario& scenario, RunLog:
   return std::make_shared<LoggedTimeline>(scenario, scope);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

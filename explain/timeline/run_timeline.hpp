@@ -5,9 +5,9 @@
 #include "explain/timeline/run_log.hpp"
 #include "run/single/extension_results.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// The scenario must outlive the result.
 std::shared_ptr<RunTimeline> make_run_timeline(const Scenario&, RunLog::Scope);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

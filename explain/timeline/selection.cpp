@@ -7,7 +7,7 @@
 #include "explain/timeline/sequence.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 using Quota = std::pair<Topic, std::size_t>;
@@ -106,4 +106,4 @@ std::vector<TimelineStep> select_steps(const Run& run, Timeline timeline) {
   return steps;
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -2,7 +2,7 @@
 #pragma once
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 /// One numbered step. It has several entries if there is no room for a step per fault.
 using TimelineStep = std::vector<Entry>;
@@ -16,4 +16,4 @@ inline std::vector<TimelineStep> select_steps(const Run& run) {
   return select_steps(run, run.focus ? build_timeline(run) : Timeline{});
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

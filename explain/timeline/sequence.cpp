@@ -9,7 +9,7 @@
 #include "run/trace/text.hpp"
 #include "sim/fault/call_pattern.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 /// Appends the heaviest and last `most` entries of a topic, and returns their number.
@@ -105,4 +105,4 @@ Entry entry_of_call(const Run& run, const RunLog::Call& call, Time end, std::opt
   return entry;
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

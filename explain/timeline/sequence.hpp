@@ -3,7 +3,7 @@
 #pragma once
 #include "explain/timeline/hit_calls.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 struct SequenceRow {
   Entry entry;                ///< the text of a call is its request, and that of a log line lacks the machine's name
@@ -25,4 +25,4 @@ Entry entry_of_row(const Run&, const SequenceRow&);
 /// The same for any call, of which the response counts only until `end`.
 Entry entry_of_call(const Run&, const RunLog::Call&, Time end, std::optional<HitCall::Fate> = {});
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

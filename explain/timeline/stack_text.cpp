@@ -6,7 +6,7 @@
 
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 bool is_of_runtime(const StackFrame& frame) {
@@ -56,4 +56,4 @@ std::vector<std::string> brief_stack(const std::vector<StackFrame>& stack) {
   return lines;
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 bool StateBudget::allows_state(std::uint64_t shape, std::uint64_t steps_of_process, bool is_special) {
   constexpr std::int64_t earned = 100;
@@ -24,4 +24,4 @@ void StateBudget::spend(std::size_t written, std::size_t kept) {
   (allowance_ > 0 ? allowance_ : credit) -= static_cast<std::int64_t>(written + kept * work_of_kept_byte);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <unordered_map>
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// To write a state takes many times as long as the step that has changed it. So a page has all states only until
 /// an allowance is spent. After that, each step earns a little, and unusual steps may spend it first. The unit is the
@@ -29,4 +29,4 @@ class StateBudget {
   std::unordered_map<std::uint64_t, std::uint64_t> last_step_;  // by shape
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstring>
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 constexpr std::size_t compared_at_once = 64;
@@ -66,4 +66,4 @@ std::vector<RunLog::StateChange> changes_of_state(std::string_view before, std::
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

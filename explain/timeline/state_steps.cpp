@@ -11,7 +11,7 @@
 #include "run/trace/live_names.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 using StateJson = nlohmann::ordered_json;
 using violation::Values;
@@ -255,4 +255,4 @@ void add_lost_values(const Run& run, Timeline& timeline) {
   }
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -5,7 +5,7 @@
 #pragma once
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 /// An entry without text for each handler call and each lost message. Its weight grows with the relevance of what it
 /// has changed, as far as the log has states.
@@ -17,4 +17,4 @@ void word_handler_calls(const Run&, Timeline& steps);
 /// last change before that crash. Raises the weight of the requests with these values, and of their responses.
 void add_lost_values(const Run&, Timeline&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -8,7 +8,7 @@
 #include "run/trace/live_names.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 constexpr std::size_t longest_label = 100;  // about one terminal line
@@ -88,4 +88,4 @@ violation::Notes notes_on(const Finding& finding, const Loaded& loaded, const Ru
       .find_notes({past, loaded.scenario, result.plan, port, format}, finding);
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

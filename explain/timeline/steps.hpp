@@ -3,7 +3,7 @@
 #include "explain/timeline/timeline.hpp"
 #include "explain/violation/notes.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 /// Adds the requests, indications and lies before the focus, and the causal chain of messages and timers that ends
 /// there. Needs a log with RunLog::Scope::Payloads.
@@ -12,4 +12,4 @@ void add_steps(const Run&, Timeline&);
 /// The responses and losses that the trace ties to a violation. `format` writes the times in their sentences.
 violation::Notes notes_on(const Finding&, const Loaded&, const RunResult&, const RunLog&, std::string (*format)(Time));
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

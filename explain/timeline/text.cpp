@@ -10,7 +10,7 @@
 #include "explain/timeline/stack_text.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 std::optional<Focus> first_violation(const JudgedRun& run, const RunLog& log) {
   const Finding* first = nullptr;
@@ -70,4 +70,4 @@ void print_timeline(const std::vector<std::string>& lines, const Focus& focus, c
   console.out << '\n';
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -3,7 +3,7 @@
 #include "explain/timeline/timeline.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 /// The earliest violation of a run, if it has any.
 std::optional<Focus> first_violation(const JudgedRun&, const RunLog&);
@@ -22,4 +22,4 @@ void print_steps(const std::string& text, const Console&);
 /// Prints the lines of text_lines() under a heading, unless there are none.
 void print_timeline(const std::vector<std::string>& lines, const Focus&, const Console&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

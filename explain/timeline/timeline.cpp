@@ -14,7 +14,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 std::span<const Leadership> leaderships_of(const Run& run) {
@@ -203,4 +203,4 @@ std::string list_processes(const Processes& processes, const MachineNames& names
   return (are_named ? "" : "processes ") + enumerate(words);
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

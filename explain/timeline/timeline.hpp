@@ -12,7 +12,7 @@
 #include "run/single/run_scenario.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 enum class Topic : std::uint8_t {
   Fault,      ///< a fault begins, or a process crashes by itself
@@ -78,4 +78,4 @@ std::size_t last_relevant_event(const Focus&, const Timeline&);
 /// "processes 1, 2 and 4", "processes 0 to 4", or "db0, db1, db2, db3, db4 and 12 more"
 std::string list_processes(const Processes&, const MachineNames&, const std::vector<ProcessId>&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -8,7 +8,7 @@
 #include "run/trace/live_names.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 namespace {
 
 /// A request with its answer.
@@ -221,4 +221,4 @@ void compare_answers(Inquiry& q, Notes& notes) {
   if (notes.values.empty()) compare_with_earlier_indication(q, *indication, notes);
 }
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

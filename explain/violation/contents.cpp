@@ -7,7 +7,7 @@
 #include "run/trace/live_names.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 namespace {
 using ContentJson = nlohmann::ordered_json;
 
@@ -100,4 +100,4 @@ std::vector<NamedNumber> numbers_in(const Content& content) {
   return numbers;
 }
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

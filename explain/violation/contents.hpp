@@ -4,7 +4,7 @@
 
 #include "explain/violation/past.hpp"
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 
 /// Values as compact JSON, as they stand in Content::json.
 using Values = std::set<std::string>;
@@ -29,4 +29,4 @@ struct NamedNumber {
 /// The whole numbers that are fields of the content itself, if it has no field of another kind.
 std::vector<NamedNumber> numbers_in(const Content&);
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

@@ -3,7 +3,7 @@
 #include "explain/violation/contents.hpp"
 #include "explain/violation/notes.hpp"
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 
 struct Inquiry {
   const ViolatedRun& run;
@@ -28,4 +28,4 @@ void compare_answers(Inquiry&, Notes&);
 std::vector<Note> find_lost_messages(const Inquiry&);
 std::vector<Note> find_lost_state(const Inquiry&);
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

@@ -5,7 +5,7 @@
 #include "explain/violation/inquiry.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 namespace {
 
 /// A Send, and what became of it.
@@ -314,4 +314,4 @@ class LostMessages {
 
 std::vector<Note> find_lost_messages(const Inquiry& q) { return LostMessages(q).find(); }
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

@@ -6,7 +6,7 @@
 #include "run/console/console.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 namespace {
 
 /// Follows the disk of one process as the engine does. Only a restart makes a loss matter, because a process that is
@@ -123,4 +123,4 @@ std::vector<Note> find_lost_state(const Inquiry& q) {
   return notes;
 }
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

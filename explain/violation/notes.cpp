@@ -5,7 +5,7 @@
 #include "explain/violation/inquiry.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 namespace {
 
 /// The event of a process at a time that the violation names. An indication is preferred.
@@ -70,4 +70,4 @@ Notes find_notes_in_messages(const ViolatedRun& run, const Finding& violated) {
   return notes;
 }
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

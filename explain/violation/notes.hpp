@@ -8,7 +8,7 @@
 #include "sim/process/algorithm_info.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 
 /// A sentence about an event. It begins with a small letter, and has no full stop.
 struct Note {
@@ -36,4 +36,4 @@ struct ViolatedRun {
 /// For a system whose messages can be decoded. Returns no notes for a violation that has no place in the trace.
 Notes find_notes_in_messages(const ViolatedRun&, const Finding& violated);
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

@@ -2,7 +2,7 @@
 
 #include <set>
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 
 static bool is_input_of_step(Kind kind) {
   return kind == Kind::Start || kind == Kind::Request || kind == Kind::Deliver || kind == Kind::Fire ||
@@ -40,4 +40,4 @@ std::vector<bool> Past::happened_before(std::size_t event) const {
   return is_before;
 }
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

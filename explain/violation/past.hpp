@@ -7,7 +7,7 @@
 
 #include "sim/trace/record.hpp"
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 
 /// A record without its content. Events are named by their positions in the trace.
 struct PastEvent {
@@ -37,4 +37,4 @@ struct Past {
   std::vector<bool> happened_before(std::size_t event) const;
 };
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

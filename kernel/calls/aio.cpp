@@ -8,7 +8,7 @@
 #include "kernel/files/open_file.hpp"
 #include "kernel/vdso/layout.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct AioContext {
   std::deque<io_event> events{};
@@ -143,4 +143,4 @@ Handlers aio_calls() {
   };
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -8,7 +8,7 @@
 #include "kernel/core/stop_causes.hpp"
 #include "kernel/syscalls.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 std::vector<Handler> make_table_of_handlers() {
@@ -115,4 +115,4 @@ long Call::add_descriptor(std::shared_ptr<Description> added, int flags) {
   return process.descriptors.add({std::move(added), (flags & O_CLOEXEC) != 0});
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

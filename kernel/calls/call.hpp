@@ -9,7 +9,7 @@
 
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Call {
   /// Results that only the functions below return: the thread waits; it makes the call again after a signal handler.
@@ -89,4 +89,4 @@ std::string text_of_call(const Call&);
 /// Such as "3" or "-ENOENT".
 std::string text_of_result(long result);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -7,7 +7,7 @@
 #include "kernel/calls/call.hpp"
 #include "kernel/syscalls.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// The arguments of calls, one letter for each: an integer, a long one, hexadecimal, a path, or bytes whose size
@@ -99,4 +99,4 @@ std::string text_of_result(long result) {
   return result > UINT32_MAX ? hexadecimal_argument(result) : std::to_string(result);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/core/pidfd.hpp"
 #include "kernel/core/signals.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int options_of_all_waits =
@@ -100,4 +100,4 @@ long wait_with_info(Call& call) {
 
 Handlers children_calls() { return {{SYS_wait4, wait_with_status}, {SYS_waitid, wait_with_info}}; }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/files/fsnotify.hpp"
 #include "kernel/files/sdk_output.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::size_t file_bytes_at_once = 1 << 20, most_file_bytes_of_call = 0x7ffff000;
@@ -192,4 +192,4 @@ Handlers content_calls() {
   };
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

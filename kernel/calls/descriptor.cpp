@@ -9,7 +9,7 @@
 #include "kernel/files/file_system.hpp"
 #include "kernel/net/socket.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 long close_descriptor_range(Call& call) {
@@ -170,4 +170,4 @@ Handlers descriptor_calls() {
       {SYS_pipe2, [](Call& call) { return create_pipe(call, call.integer(1)); }}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 
 #include "kernel/calls/call.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 class EventCounter final : public Description {
@@ -55,4 +55,4 @@ Handlers eventfd_calls() {
           {SYS_eventfd2, [](Call& call) { return create_event_counter(call, call.integer(1)); }}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 #include "kernel/files/file_system.hpp"
 #include "kernel/ptrace/tracer.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Reads a list such as argv. `room` is the number of bytes that the new stack still has for such lists.
@@ -65,4 +65,4 @@ Handlers execute_calls() {
       {SYS_execveat, execute_at_descriptor}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -8,7 +8,7 @@
 #include "kernel/files/fsnotify.hpp"
 #include "sim/core/hash.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// A record of getdents64, or of the older getdents, which has the type in its last byte.
@@ -94,4 +94,4 @@ Handlers folder_calls() {
   };
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 #include "kernel/calls/call.hpp"
 #include "kernel/core/futexes.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 bool is_private_futex(const Call& call) { return (call.args[1] & FUTEX_PRIVATE_FLAG) != 0; }
@@ -130,4 +130,4 @@ Handlers futex_calls() {
   return {{SYS_futex, use_futex}, {SYS_set_robust_list, set_robust_futexes}, {SYS_get_robust_list, get_robust_futexes}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 
 #include "kernel/calls/settings.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 enum class IdKind : std::uint8_t { User, Group };
@@ -154,4 +154,4 @@ Handlers identity_calls() {
           {SYS_capset, set_capabilities}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

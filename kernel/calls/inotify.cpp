@@ -5,7 +5,7 @@
 
 #include "kernel/calls/paths.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 long sys_inotify_init(Call& call, int flags) {
@@ -41,4 +41,4 @@ Handlers inotify_calls() {
           {SYS_inotify_rm_watch, sys_inotify_rm_watch}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include "kernel/core/countdown.hpp"
 #include "kernel/core/system_profile.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 rlimit limit_of(const Process& process, int resource) {
   const auto& limits = settings_of(process).limits;
@@ -104,4 +104,4 @@ Handlers limits_calls() {
           {SYS_times, get_process_times}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

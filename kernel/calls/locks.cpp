@@ -6,7 +6,7 @@
 #include "kernel/calls/paths.hpp"
 #include "kernel/core/constant_names.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::uint64_t end_of_all_locks = std::uint64_t{1} << 63;
@@ -148,4 +148,4 @@ long control_locks(Call& call) {
 
 Handlers locks_calls() { return {{SYS_flock, lock_whole_file}}; }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -11,7 +11,7 @@
 #include "kernel/ptrace/spawn.hpp"
 #include "kernel/ptrace/tracer.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr Address size_of_memory_page = MemoryRegion::page;
@@ -210,4 +210,4 @@ Handlers memory_calls() {
           {SYS_mincore, find_resident_pages}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 
 #include "kernel/core/process.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class FileMapping;  // files/file_system.hpp
 struct Segment;     // calls/segments.cpp
@@ -34,4 +34,4 @@ void inherit_memory(Process& child, Process& parent, bool is_shared);
 /// After execve, and at the end of the process.
 void forget_memory(Process&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -11,7 +11,7 @@
 #include "kernel/files/fsnotify.hpp"
 #include "sim/scenario/machines/project_paths.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Applies MachineSetup::substitutes to a file that is opened for reading. A file that is passed over stays an input.
@@ -202,4 +202,4 @@ Handlers path_calls() {
   };
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

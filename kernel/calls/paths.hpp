@@ -4,7 +4,7 @@
 #include "kernel/files/open_file.hpp"
 #include "kernel/files/parts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 inline FileSystem::Parts& files_of(const Call& call) { return call.kernel.files->parts(); }
 
@@ -57,4 +57,4 @@ inline void allow_only_flags(std::uint64_t flags, unsigned allowed) {
   if ((static_cast<unsigned>(flags) & ~allowed) != 0) throw Errno{EINVAL};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 
 #include "kernel/calls/call.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 long sys_pidfd_open(Call& call) {
@@ -25,4 +25,4 @@ long sys_pidfd_getfd(Call& call) {
 
 Handlers pidfd_calls() { return {{SYS_pidfd_open, sys_pidfd_open}, {SYS_pidfd_getfd, sys_pidfd_getfd}}; }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

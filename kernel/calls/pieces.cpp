@@ -3,7 +3,7 @@
 
 #include "kernel/calls/call.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::size_t most_bytes_of_a_call = 0x7ffff000;  // Linux cuts longer reads and writes
@@ -54,4 +54,4 @@ void scatter(const Call& call, const Pieces& pieces, std::string_view bytes, std
   }
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -7,7 +7,7 @@
 #include "kernel/core/epoll.hpp"
 #include "kernel/core/signals.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 using PollTimeout = std::optional<Duration>;  // nothing: for ever
@@ -188,4 +188,4 @@ Handlers poll_calls() {
           {SYS_epoll_pwait2, [](Call& call) { return wait_in_epoll_with_mask(call, timeout_at(call, call.args[3])); }}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -9,7 +9,7 @@
 #include "kernel/core/signals.hpp"
 #include "kernel/core/system_profile.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 Process& add_child_process(Call& call, std::uint32_t flags, pid_t real_id) {
@@ -128,4 +128,4 @@ Handlers process_calls() {
           {SYS_sched_yield, yield_to_other_threads}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

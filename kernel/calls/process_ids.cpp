@@ -6,7 +6,7 @@
 #include "kernel/core/lifetime.hpp"
 #include "kernel/core/signals.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 Process& process_in_first_argument(Call& call) {
@@ -141,4 +141,4 @@ Handlers process_ids_calls() {
           {SYS_prctl, control_process}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

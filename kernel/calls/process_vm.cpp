@@ -3,7 +3,7 @@
 #include "kernel/core/lifetime.hpp"
 #include "kernel/ptrace/regions.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Copies one remote page at a time, because a transfer that reaches an unmapped page returns the bytes before it.
@@ -42,4 +42,4 @@ Handlers process_vm_calls() {
   return {{SYS_process_vm_readv, sys_process_vm_transfer}, {SYS_process_vm_writev, sys_process_vm_transfer}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

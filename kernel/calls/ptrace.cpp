@@ -4,7 +4,7 @@
 
 #include "kernel/calls/call.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 long ptrace_attach(Call& call) {
@@ -56,4 +56,4 @@ long sys_ptrace(Call& call) {
 
 Handlers ptrace_calls() { return {{SYS_ptrace, sys_ptrace}}; }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 #include "kernel/calls/settings.hpp"
 #include "kernel/core/clocks.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// It may be the first thread of a process, and have ended.
@@ -188,4 +188,4 @@ Handlers scheduling_calls() {
       {SYS_ioprio_set, set_disk_priority}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -10,7 +10,7 @@
 #include "kernel/files/parts.hpp"
 #include "kernel/ptrace/tracer.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Segment {
   Segment(std::string name, Store& store) : name(std::move(name)), store(store) {}
@@ -159,4 +159,4 @@ Handlers segments_calls() {
           {SYS_shmctl, control_segment}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 
 #include "kernel/calls/call.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// A program can read these again. They do not change the order of threads, which only the seed chooses.
 struct SchedulingAttributes {
@@ -51,4 +51,4 @@ inline ProcessSettings& change_settings(Process& process) {
   return *copy;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/core/scheduler.hpp"
 #include "kernel/core/signals.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 void check_size_of_signal_set(std::uint64_t size) {
@@ -253,4 +253,4 @@ Handlers signal_calls() {
           {SYS_signalfd4, [](Call& call) { return open_signal_reader(call, call.integer(3)); }}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

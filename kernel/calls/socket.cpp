@@ -9,7 +9,7 @@
 #include "kernel/core/stop_causes.hpp"
 #include "kernel/net/endpoint.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int socket_flags = SOCK_CLOEXEC | SOCK_NONBLOCK;
@@ -151,4 +151,4 @@ Handlers socket_calls() {
           {SYS_getpeername, tell_socket_name}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -7,7 +7,7 @@
 #include "kernel/net/interfaces.hpp"
 #include "kernel/net/option_table.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int least_receive_buffer = 2304;        // SOCK_MIN_RCVBUF
@@ -278,4 +278,4 @@ Handlers socket_options_calls() {
           {SYS_setsockopt, [](Call& call) { return OptionCall(call).set(); }}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

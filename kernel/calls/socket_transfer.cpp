@@ -6,7 +6,7 @@
 #include "kernel/core/signals.hpp"
 #include "kernel/net/socket.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::size_t most_messages = 1024, most_rights = 253, most_control_bytes = 20480;
@@ -292,4 +292,4 @@ Handlers socket_transfer_calls() {
           {SYS_recvmmsg, transfer_socket_messages}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 #include "kernel/calls/transfer.hpp"
 #include "kernel/core/pipe.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 // The source or the target.
@@ -104,4 +104,4 @@ long splice_with_pipe(Call& call) {
 
 Handlers splice_calls() { return {{SYS_sendfile, send_file}, {SYS_splice, splice_with_pipe}}; }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

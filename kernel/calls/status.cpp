@@ -9,7 +9,7 @@
 #include "kernel/files/fsnotify.hpp"
 #include "kernel/files/mounts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int flags_of_search = AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH;
@@ -220,4 +220,4 @@ Handlers status_calls() {
   };
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 #include "kernel/calls/paths.hpp"
 #include "kernel/files/sdk_output.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 long sync_one_file(Call& call) {
@@ -39,4 +39,4 @@ Handlers sync_calls() {
   };
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -8,7 +8,7 @@
 #include "kernel/calls/settings.hpp"
 #include "kernel/core/system_profile.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 long get_random_bytes(Call& call) {
@@ -72,4 +72,4 @@ Handlers system_calls() {
           {SYS_membarrier, make_memory_barrier}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 #include "kernel/calls/timers.hpp"
 #include "kernel/core/countdown.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 // Linux lets a sleep last 50 us longer. Without that, the monitor thread of Go would wake three times as often.
@@ -128,4 +128,4 @@ Handlers time_calls() {
           {SYS_clock_nanosleep, sleep_on_clock}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

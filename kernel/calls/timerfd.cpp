@@ -6,7 +6,7 @@
 #include "kernel/calls/call.hpp"
 #include "kernel/core/countdown.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 class TimerDescription final : public Description, public Alarm {
@@ -99,4 +99,4 @@ Handlers timerfd_calls() {
           {SYS_timerfd_gettime, get_timer_description}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

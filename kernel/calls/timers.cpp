@@ -6,7 +6,7 @@
 #include "kernel/core/countdown.hpp"
 #include "kernel/core/signals.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// It belongs to its process, and so ends with it.
 class SignalTimer final : public Alarm {
@@ -201,4 +201,4 @@ Handlers timers_calls() {
           {SYS_timer_delete, delete_posix_timer}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

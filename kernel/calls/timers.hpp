@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/calls/call.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Whether the clock shows the CPU time of a process or of a thread.
 inline bool is_cpu_clock(int clock) {
@@ -14,4 +14,4 @@ int clock_argument(const Call&, std::size_t index);
 /// After execve, which keeps only the timers of alarm and setitimer.
 void forget_posix_timers(Process&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

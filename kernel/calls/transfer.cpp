@@ -5,7 +5,7 @@
 #include "kernel/core/signals.hpp"
 #include "kernel/net/socket.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 Piece only_piece(const Call& call) {
@@ -85,4 +85,4 @@ Handlers transfer_calls() {
           {SYS_writev, write_descriptor<true>}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/calls/call.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// The supervisor holds so many bytes of a call at a time. It is more than the longest datagram, which is never cut.
 constexpr std::size_t transfer_chunk = std::size_t{256} << 10;
@@ -10,4 +10,4 @@ constexpr std::size_t transfer_chunk = std::size_t{256} << 10;
 /// Returns the result of a write that cannot go on because of `error`, after Thread::progress bytes. It sends SIGPIPE.
 long end_write(Call&, Description& target, long error);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/calls/paths.hpp"
 #include "kernel/files/fsnotify.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 std::string xattr_name_argument(const Call& call) {
@@ -102,4 +102,4 @@ Handlers xattr_calls() {
   return handlers;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include "kernel/calls/call.hpp"
 #include "kernel/core/scheduler.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 bool waits_on_channel(const Thread& thread) { return thread.wait && thread.wait->activity; }
@@ -43,4 +43,4 @@ std::vector<std::string> activities_of_threads(Kernel& kernel) {
   return activities;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,9 +2,9 @@
 #pragma once
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// See Machine::activities_of_threads().
 std::vector<std::string> activities_of_threads(Kernel&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

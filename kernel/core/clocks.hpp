@@ -5,7 +5,7 @@
 
 #include "kernel/basics.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Throws Errno{EINVAL} if it is negative or has too many nanoseconds. "For ever" becomes a century.
 inline Duration to_duration(const timespec& time) {
@@ -49,4 +49,4 @@ class Alarm {
   virtual void ring() = 0;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

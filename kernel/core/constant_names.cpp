@@ -13,7 +13,7 @@
 
 #include <span>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 struct NamedConstant {
@@ -211,4 +211,4 @@ std::optional<std::string> unsupported_prctl_option(int option) {
   return find_constant_name(named_prctl_options, option);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 #include <optional>
 #include <string>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Such as "TCP_REPAIR of level SOL_TCP", or "99 of level SOL_TCP".
 std::string name_of_socket_option(int level, int option);
@@ -17,4 +17,4 @@ std::optional<std::string> unsupported_tty_request(unsigned long request);
 std::optional<std::string> unsupported_file_request(unsigned long request);
 std::optional<std::string> unsupported_prctl_option(int option);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 
 #include "kernel/core/clocks.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 inline timeval to_timeval(Duration time) { return {time / 1s, time % 1s / 1us}; }
 
@@ -47,4 +47,4 @@ struct Countdown {
   }
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

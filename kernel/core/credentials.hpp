@@ -8,7 +8,7 @@
 
 #include "kernel/basics.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Owner {
   std::uint32_t uid, gid;
@@ -46,4 +46,4 @@ struct Credentials {
   std::uint64_t bounding = (std::uint64_t{2} << last_capability) - 1;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

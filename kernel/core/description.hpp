@@ -10,7 +10,7 @@
 #include "kernel/basics.hpp"
 #include "kernel/core/edges.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Call;
 class SigioSender;  // kernel/sigio.cpp
@@ -103,4 +103,4 @@ class Descriptors {
   int limit = most;  ///< RLIMIT_NOFILE
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include <atomic>
 #include <cstdint>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 inline std::atomic<std::uint64_t> latest_moment = 0;
 
@@ -30,4 +30,4 @@ struct DirectedEdges {
   }
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

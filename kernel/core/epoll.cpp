@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int longest_epoll_chain = 5;
@@ -134,4 +134,4 @@ std::vector<epoll_event> Epoll::take(std::size_t most) {
   return found;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 
 #include "kernel/core/description.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Description::events(), and the second names that Linux has for POLLIN and POLLOUT.
 inline unsigned all_events(const Description& description) {
@@ -63,4 +63,4 @@ class Epoll final : public Description, public std::enable_shared_from_this<Epol
   mutable Edges edges_;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -12,7 +12,7 @@
 #include "kernel/ptrace/tracer.hpp"
 #include "kernel/vdso/layout.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int stops_before_patch = 16;  // a patch costs about as much
@@ -96,4 +96,4 @@ void FastSyscalls::learn(Thread& thread) {
   if (++stops == stops_before_patch) patch_syscall_site(thread.tracee);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -10,7 +10,7 @@
 #pragma once
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class FastSyscalls {
  public:
@@ -33,4 +33,4 @@ class FastSyscalls {
   std::vector<Address> waiters_;  // the trusted copy of PreparedResults::waiters
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include <fstream>
 #include <sstream>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// A place in shared memory. It comes from the host, so it is only compared.
@@ -101,4 +101,4 @@ void clear_thread_id(Kernel& kernel, const Thread& thread) {
   wake_futex(kernel, thread, thread.cleared_at_end, false, 1);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// The threads that wait for this word of the thread's memory, in the order of their arrival.
 std::vector<Thread*> futex_waiters(Kernel&, const Thread&, Address, bool is_private, std::uint32_t bits = ~0U);
@@ -15,4 +15,4 @@ void release_robust_futexes(Kernel&, const Thread&);
 /// Tells those who join it.
 void clear_thread_id(Kernel&, const Thread&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

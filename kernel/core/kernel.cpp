@@ -7,7 +7,7 @@
 #include "kernel/ptrace/tracer.hpp"
 #include "sim/core/hash.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 Kernel::Kernel(MachineSetup given)
     : setup(std::move(given)),
@@ -57,4 +57,4 @@ Thread* Kernel::find_thread(int id) {
   return found == threads.end() ? nullptr : &*found;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

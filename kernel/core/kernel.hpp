@@ -6,7 +6,7 @@
 
 #include "kernel/core/process.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class FileSystem;  // files/file_system.hpp
 class Network;     // net/network.hpp
@@ -90,4 +90,4 @@ struct Kernel {
   const std::unique_ptr<Scheduler> scheduler;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

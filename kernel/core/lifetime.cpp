@@ -10,7 +10,7 @@
 #include "kernel/core/stop_causes.hpp"
 #include "kernel/terminal/terminal.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 void signal_end_of_parent(Kernel& kernel, Process& child) {
@@ -193,4 +193,4 @@ void kill_all_processes(Kernel& kernel) {
   reap_ended_processes(kernel);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// The new process has no thread yet. It leads a session, and is a child of Kernel::init.
 Process& add_process(Kernel&);
@@ -21,4 +21,4 @@ bool reap_ended_processes(Kernel&);
 /// Leaves no process, and reports no end of a command.
 void kill_all_processes(Kernel&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -16,7 +16,7 @@
 #include "sim/scenario/machines/project_paths.hpp"
 #include "sim/scenario/machines/shell_path.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 std::string last_part_of_path(const std::string& path) { return path.substr(path.rfind('/') + 1); }
@@ -226,4 +226,4 @@ Process& start_process(Kernel& kernel, const Command& command) {
   return process;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

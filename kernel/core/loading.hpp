@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Does the work of execve for a thread that is stopped at a call. Throws Errno, and has then changed nothing.
 void load_program(Kernel&, Thread&, const std::string& path, std::vector<std::string> arguments,
@@ -11,4 +11,4 @@ void load_program(Kernel&, Thread&, const std::string& path, std::vector<std::st
 /// Makes the first process of a command, without descriptors. Throws std::runtime_error with a sentence for users.
 Process& start_process(Kernel&, const Command&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/core/lifetime.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class Pidfd final : public Description {
  public:
@@ -25,4 +25,4 @@ class Pidfd final : public Description {
   Kernel& kernel_;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include <climits>
 #include <deque>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::size_t pipe_page = PIPE_BUF, usual_pipe_size = 65536, largest_pipe_size = std::size_t{1} << 20;
@@ -187,4 +187,4 @@ std::shared_ptr<Description> make_text_output(Kernel& kernel, int command, bool 
   return std::make_shared<TextOutput>(kernel, command, is_error, has_lines);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

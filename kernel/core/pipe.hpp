@@ -4,7 +4,7 @@
 
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct PipeEnds {
   std::shared_ptr<Description> reading, writing;
@@ -22,4 +22,4 @@ std::optional<std::string> peek_at_pipe(const Description&, std::size_t most);
 /// lines, and the rest when it is closed. It cuts a line into parts of 64 KiB. See MachineOutput::unfinished.
 std::shared_ptr<Description> make_text_output(Kernel&, int command, bool is_error, bool has_lines);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::int64_t free_polling_rounds = 100;  // more than the spin phase of a lock needs
@@ -108,4 +108,4 @@ Duration PollingBackoff::owe(Duration time) {
   return owed_ < shortest_polling_pause ? Duration{} : std::exchange(owed_, {});
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -8,7 +8,7 @@
 
 #include "kernel/basics.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class PollingBackoff {
  public:
@@ -37,4 +37,4 @@ class PollingBackoff {
   Duration owed_{};
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -8,7 +8,7 @@
 #include "kernel/calls/memory.hpp"
 #include "kernel/core/stalls.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 // Each turn after an input gets a probe, and one in this many others. A runtime makes about ten syscalls per input.
@@ -144,4 +144,4 @@ Duration Preemption::begin_stall() {
   return lasts;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -15,7 +15,7 @@
 #include "kernel/core/kernel.hpp"
 #include "kernel/ptrace/probe.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class Preemption {
  public:
@@ -64,4 +64,4 @@ class Preemption {
   std::uint64_t inputs_since_stall_ = 0;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

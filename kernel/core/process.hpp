@@ -9,7 +9,7 @@
 #include "kernel/core/polling.hpp"
 #include "kernel/ptrace/tracee.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct AddressSpace;     // calls/memory.hpp
 struct Inode;            // files/inode.hpp
@@ -116,4 +116,4 @@ struct Thread {
   Duration started{};                    ///< since boot
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -1,6 +1,6 @@
 #include "kernel/core/sanitizers.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// True for "main.c:7:12", but not for a time of day.
@@ -48,4 +48,4 @@ std::optional<std::string> sanitizer_summary(std::string_view written) {
   return "UndefinedBehaviorSanitizer: " + std::string(written.substr(0, written.find('\n')));
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

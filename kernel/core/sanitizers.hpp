@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Returns a summary if `written`, the buffer of one write, is the line that identifies a report.
 std::optional<std::string> sanitizer_summary(std::string_view written);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

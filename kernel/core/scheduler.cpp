@@ -13,7 +13,7 @@
 #include "kernel/stop_number.hpp"
 #include "sim/core/units.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr Duration cost_of_stop = 1us;  // so that a loop of calls lets time pass
@@ -290,4 +290,4 @@ void Scheduler::record(const Thread& thread, long number, long result, const std
                       thread.process.name + ", thread " + std::to_string(thread.id) + ": " + text});
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/core/syscall_tap.hpp"
 #include "kernel/ptrace/backtrace.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Turn;  // ptrace/tracer.hpp
 
@@ -60,4 +60,4 @@ class Scheduler {
   std::vector<Thread*> ready_;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/files/fsnotify.hpp"
 #include "kernel/files/open_file.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Sends the signals of one description, which owns it. There are no wait queues, so O_ASYNC is an alarm that is due
 /// whenever input has arrived or the description's writability has changed.
@@ -166,4 +166,4 @@ long control_sigio(Call& call, Description& description) {
   }
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

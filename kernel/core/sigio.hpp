@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/calls/call.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 // The first argument of the call is a descriptor of the description.
 /// Sets or clears O_ASYNC.
@@ -10,4 +10,4 @@ void set_async(Call&, Description&, bool is_async);
 /// Handles F_GETOWN, F_SETOWN, F_GETOWN_EX, F_SETOWN_EX, F_GETSIG, F_SETSIG and F_NOTIFY.
 long control_sigio(Call&, Description&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -11,7 +11,7 @@
 #include "kernel/files/parts.hpp"
 #include "kernel/ptrace/tracer.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Throws StoreError if the host's disk is full, which raises SIGBUS in a program that writes to a mapped file.
@@ -288,4 +288,4 @@ bool take_signal(Kernel& kernel, Thread& thread, int signal) {
   return true;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

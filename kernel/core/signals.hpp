@@ -6,7 +6,7 @@
 #pragma once
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 constexpr int last_signal = 64;
 constexpr int first_queued_signal = 32;  ///< signals from here on can be pending several times
@@ -76,4 +76,4 @@ void send_real_signals(const Kernel&, Thread&);
 /// Handles a stop of the kind Signal. Returns false if the signal comes from outside the simulation, and is dropped.
 bool take_signal(Kernel&, Thread&, int signal);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

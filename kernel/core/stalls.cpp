@@ -2,7 +2,7 @@
 
 #include "kernel/vdso/layout.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::uint32_t samples_for_stall = 16;  // on average
@@ -76,4 +76,4 @@ std::optional<Stalls::Stall> Stalls::draw_at_call(const Thread& thread) {
   return Stall{lasts, draws_.below(2) == 0};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

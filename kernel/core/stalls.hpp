@@ -5,7 +5,7 @@
 #pragma once
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// A hash of the call and its callers, by the chain of frame pointers. Without one, the position on the `stack` tells
 /// callers apart. It is of no use in Go, whose stacks move, but Go has frame pointers.
@@ -44,4 +44,4 @@ class Stalls {
   std::map<std::uint64_t, std::uint64_t> samples_by_place_;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 
 #include <cstring>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Enough for the shutdown hooks of a JVM, which wait for threads for a second.
@@ -79,4 +79,4 @@ void note_needed_features(Kernel& kernel) {
   }
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

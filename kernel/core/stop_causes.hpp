@@ -5,7 +5,7 @@
 #pragma once
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Call this when an Absent syscall returns ENOSYS.
 void note_absent_syscall(Kernel&, Process&, long number, const std::string& name);
@@ -18,4 +18,4 @@ bool has_just_stopped_for_error(const Kernel&, int command);
 /// Notes a gap if the new output of programs shows that they need a missing feature.
 void note_needed_features(Kernel&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

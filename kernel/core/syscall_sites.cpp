@@ -8,7 +8,7 @@
 #include "kernel/net/inet_socket.hpp"
 #include "kernel/ptrace/regions.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 using MaybeSite = std::optional<SyscallSite>;
@@ -222,4 +222,4 @@ std::optional<SyscallSite> site_of_syscall(const Call& call) {
   }
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

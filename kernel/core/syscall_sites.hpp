@@ -7,7 +7,7 @@
 #include "kernel/calls/call.hpp"
 #include "sim/fault/syscall_site.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct SyscallSite {
   SyscallClass kind;
@@ -17,4 +17,4 @@ struct SyscallSite {
 
 std::optional<SyscallSite> site_of_syscall(const Call&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -8,7 +8,7 @@
 #include "kernel/core/stop_causes.hpp"
 #include "kernel/net/socket.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// 0 for an empty name. Any other must be among errors_of() a class.
@@ -108,4 +108,4 @@ void SyscallTap::forget(const Thread& thread) {
   if (with_failed_sync_.erase(thread.process.id) > 0) kernel_.files->parts().disk.evict_unwritten();
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

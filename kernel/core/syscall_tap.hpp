@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/core/syscall_sites.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class SyscallTap {
  public:
@@ -47,4 +47,4 @@ class SyscallTap {
   std::set<int> with_failed_sync_;              ///< processes
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

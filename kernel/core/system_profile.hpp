@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/basics.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 constexpr const char* kernel_release = "6.1.0";
 constexpr const char* kernel_version = "#1 SMP";
@@ -14,4 +14,4 @@ constexpr long total_memory_kb = 4L << 20, free_memory_kb = 3L << 20;
 constexpr long process_size_kb = 256 << 10, process_resident_kb = 32 << 10;
 constexpr long page_kb = 4;
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

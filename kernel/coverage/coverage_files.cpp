@@ -16,7 +16,7 @@
 #include "kernel/elf/source_line.hpp"
 #include "sim/core/hash.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace coverage {
 namespace {
 
@@ -153,4 +153,4 @@ const FunctionTable* function_table_of(const std::string& host_path, const std::
   return &coverage::tables.at(key);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -8,7 +8,7 @@
 
 #include "sim/machines/function_coverage.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct FunctionTable {
   std::vector<std::uint64_t> offsets{};  ///< of the entries in the file, sorted
@@ -21,4 +21,4 @@ bool is_coverage_measured();
 /// `name` is the file name on the machine. Null for the C library and the like. The table lives as long as the process.
 const FunctionTable* function_table_of(const std::string& host_path, const std::string& name);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 template <class Use> void FunctionTraps::for_each_entry(Address from, Address to, const Use& use) const {
   for (const Mapping& mapping : mappings_) {
@@ -54,4 +54,4 @@ void FunctionTraps::hide(Address address, std::string& bytes) const {
   });
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/coverage/coverage_files.hpp"
 #include "kernel/ptrace/regions.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Those of a program, which its threads and forks share.
 class FunctionTraps {
@@ -31,4 +31,4 @@ class FunctionTraps {
   std::vector<Mapping> mappings_;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

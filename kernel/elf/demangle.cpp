@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Reads a symbol of Rust's mangling v0 (RFC 2603), after its "_R". Debian has that only in a static GNU library.
@@ -219,4 +219,4 @@ std::string demangle(const std::string& symbol) {
   }
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

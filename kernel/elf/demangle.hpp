@@ -2,9 +2,9 @@
 #pragma once
 #include <string>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// The name as the source writes it, but for Rust without generic arguments. Any other symbol stays as it is.
 std::string demangle(const std::string& symbol);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

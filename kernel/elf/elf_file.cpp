@@ -4,7 +4,7 @@
 #include <optional>
 #include <ranges>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// runtime.pcHeader of Go. The last five fields are offsets from the header.
@@ -147,4 +147,4 @@ std::pair<std::string, std::uint32_t> GoTable::line_at(std::uint64_t offset) con
   return {std::string(elf_string_at(bytes, header.files + name)), static_cast<std::uint32_t>(line)};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// The table of functions and lines that Go 1.18 and later keep even in a stripped binary.
 struct GoTable {
@@ -41,4 +41,4 @@ class ElfFile {
   std::vector<Elf64_Shdr> sections_;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

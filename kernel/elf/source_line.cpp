@@ -11,7 +11,7 @@
 
 #include "kernel/elf/elf_file.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Appends the inlined calls at the address, the outermost first. dwarf_getscopes() would skip Rust's namespaces.
@@ -119,4 +119,4 @@ std::string source_line_at(const std::string& path, std::uint64_t offset) {
   return file.empty() ? "" : std::filesystem::path(file).filename().string() + ":" + std::to_string(line);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -7,7 +7,7 @@
 
 #include "sim/machines/stack_event.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class SourceLines {
  public:
@@ -26,4 +26,4 @@ class SourceLines {
 /// Such as "race.c:11", or empty.
 std::string source_line_at(const std::string& path, std::uint64_t offset);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

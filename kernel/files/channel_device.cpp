@@ -7,7 +7,7 @@
 #include "kernel/core/scheduler.hpp"
 #include "kernel/files/open_file.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 long send_to_owner(Call& call, const ChannelCall& arguments) {
@@ -66,4 +66,4 @@ std::shared_ptr<Description> open_channel(InodePtr device) {
   return std::make_shared<ChannelDevice>(std::move(device));
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

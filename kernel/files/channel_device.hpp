@@ -2,8 +2,8 @@
 #pragma once
 #include "kernel/files/inode.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 std::shared_ptr<Description> open_channel(InodePtr device);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

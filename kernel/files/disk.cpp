@@ -5,7 +5,7 @@
 #include "kernel/calls/call.hpp"
 #include "kernel/core/scheduler.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::uint64_t compared_at_once = 1 << 16;
@@ -329,4 +329,4 @@ void SimulatedDisk::finish_late_syncs() {
   for (; !late_.empty(); late_.pop_front()) make_durable(late_.front().scope, late_.front().last);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -7,7 +7,7 @@
 
 #include "kernel/files/tree.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// A name and what it leads to. Null is no entry.
 struct NameEdit {
@@ -141,4 +141,4 @@ class SimulatedDisk {
   std::map<std::uint64_t, std::weak_ptr<Watch>> watches_;  ///< by the numbers of the files
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 
 #include "kernel/files/ext4.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr Duration age_of_write_back = 30s;
@@ -206,4 +206,4 @@ void SimulatedDisk::write_back_largest_files() {
       make_data_durable(*file, file->unsynced->front().number);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -10,7 +10,7 @@
 
 #include "kernel/files/parts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr const char* link_to_loader = "%";
@@ -98,4 +98,4 @@ std::string FileSystem::prepare_to_execute(Process& process, const FoundProgram&
 
 std::set<std::pair<std::string, std::string>> FileSystem::programs() const { return parts_->programs; }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -1,6 +1,6 @@
 #include "kernel/files/ext4.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Whether the file size reflects change `i`, at least in part.
@@ -107,4 +107,4 @@ std::string enforce_ext4_rules(std::vector<SurvivingFile>& files, std::uint64_t 
   return broken;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -15,7 +15,7 @@
 #pragma once
 #include "kernel/files/survivors.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 inline constexpr Duration ext4_commit_interval = 5s;
 inline constexpr std::string_view ext4_journal_rule =
@@ -25,4 +25,4 @@ inline constexpr std::string_view ext4_journal_rule =
 /// `first_lost`. Returns a rule that was broken, as for Machine::ext4_objection(), or "" if nothing has changed.
 std::string enforce_ext4_rules(std::vector<SurvivingFile>&, std::uint64_t committed, std::uint64_t first_lost);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

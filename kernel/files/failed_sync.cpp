@@ -6,7 +6,7 @@
 
 #include "kernel/files/disk.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Puts these bytes of the file into the part of `page` that they cover.
@@ -96,4 +96,4 @@ void SimulatedDisk::lose_unwritten(std::vector<std::string>& losses) {
   }
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 
 #include <climits>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct FifoBuffer {
   static constexpr std::size_t capacity = 65536;
@@ -68,4 +68,4 @@ long OpenFifo::write(std::string_view bytes) {
   return static_cast<long>(count);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

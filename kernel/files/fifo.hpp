@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/files/open_file.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class OpenFifo : public OpenInode {
  public:
@@ -24,4 +24,4 @@ class OpenFifo : public OpenInode {
   std::uint64_t gone_readers_, gone_writers_;  ///< before it was opened
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

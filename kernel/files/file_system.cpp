@@ -11,7 +11,7 @@
 #include "kernel/files/open_file.hpp"
 #include "kernel/files/parts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 class MappedInode : public FileMapping {
@@ -263,4 +263,4 @@ std::vector<std::string> FileSystem::host_files() const {
   return paths;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -9,7 +9,7 @@
 #include "kernel/core/kernel.hpp"
 #include "kernel/files/ranges.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// A file as long as a process has mapped it.
 class FileMapping {
@@ -81,4 +81,4 @@ class FileSystem {
 /// Answers the commands of fcntl that are about locks or seals. calls/locks.cpp defines it.
 long control_locks(Call&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

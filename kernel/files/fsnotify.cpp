@@ -1,6 +1,6 @@
 #include "kernel/files/fsnotify.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 void notify_watchers(Inode& inode, const FileEvent& event) {
@@ -51,4 +51,4 @@ void notify_moved(const PathEnd& from, const PathEnd& to, Inode* replaced, std::
   if (replaced) notify_if_deleted(*replaced);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -7,7 +7,7 @@
 
 #include "kernel/files/tree.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct FileEvent {
   std::uint32_t mask;
@@ -36,4 +36,4 @@ void notify_linked(const PathEnd& name, Inode&);
 void notify_unlinked(const PathEnd&);
 void notify_moved(const PathEnd& from, const PathEnd& to, Inode* replaced, std::uint32_t cookie);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/core/process.hpp"
 #include "kernel/files/store.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Inode;
 struct FifoBuffer;  // files/fifo.cpp
@@ -146,4 +146,4 @@ struct Inode {
   }
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

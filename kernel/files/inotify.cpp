@@ -4,7 +4,7 @@
 
 #include "kernel/calls/call.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 std::string encode_inotify_event(int wd, const FileEvent& event) {
@@ -78,4 +78,4 @@ long Inotify::control(Call& call, unsigned long request, Address argument) {
   return 0;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

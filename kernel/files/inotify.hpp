@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/files/fsnotify.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class Inotify final : public Description, public FileWatcher {
  public:
@@ -39,4 +39,4 @@ class Inotify final : public Description, public FileWatcher {
   Edges arrivals_;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -11,7 +11,7 @@
 #include <filesystem>
 #include <system_error>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// An inherited descriptor would keep a lock held, or keep a reader from seeing the end of a pipe.
@@ -71,4 +71,4 @@ void Janitor::watch(const std::string& path) const {
   TEMP_FAILURE_RETRY(send(socket_, path.data(), path.size(), MSG_NOSIGNAL));
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class Janitor {
  public:
@@ -27,4 +27,4 @@ class Janitor {
   int socket_ = -1;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -10,7 +10,7 @@
 #include "kernel/files/tree.hpp"
 #include "sim/scenario/machines/project_paths.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Shows all that the host has in a directory, also in the subdirectories that so far only led to other paths.
@@ -209,4 +209,4 @@ InodePtr FileTree::lay_out() {
   return std::exchange(root, std::move(before));
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -1,6 +1,6 @@
 #include "kernel/files/made_up.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 void note_failed_lookup(Kernel& kernel, const Process& reader, const Inode& directory, std::string_view path) {
   const std::string_view name = path.substr(0, path.find('/'));
@@ -42,4 +42,4 @@ void make_up_etc(FileTree& tree, Kernel& kernel, const InodePtr& folder) {
   for (const char* const hidden : {"localtime", "timezone", "machine-id"}) FileTree::set_entry(folder, hidden, nullptr);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

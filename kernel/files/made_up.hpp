@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/files/tree.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// A machine with its own root and user keeps the accounts, /data, /tmp and /run of that root.
 inline bool is_container(const MachineSetup& setup) { return setup.uid && setup.root != "/"; }
@@ -16,4 +16,4 @@ void make_up_sys(FileTree&, Kernel&, const InodePtr& folder);
 /// or terminal that does not exist is not recorded, because Linux would not have it either.
 void note_failed_lookup(Kernel&, const Process& reader, const Inode& directory, std::string_view path);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 
 #include "kernel/files/tree.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 const Mount& mount_of(const Inode& inode) {
   if (inode.volume == Volume::Disk) return root_mount;
@@ -13,4 +13,4 @@ const Mount& mount_of(const Inode& inode) {
   return *found;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 
 #include "kernel/files/inode.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Mount {
   int id, parent;
@@ -29,4 +29,4 @@ inline constexpr const Mount& root_mount = mount_table[0];
 /// An inode without a path, such as a memfd, belongs to the first mount of its volume.
 const Mount& mount_of(const Inode&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -10,7 +10,7 @@
 #include "kernel/files/mounts.hpp"
 #include "kernel/files/parts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// A longer read returns fewer bytes, because they pass through the memory of the supervisor.
@@ -164,4 +164,4 @@ long OpenFile::sync_written(Call& call, long written, int sync_flags) {
 
 std::size_t OpenFile::unread() const { return size() - std::min(position, size()); }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/files/tree.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// A description that has an inode.
 class OpenInode : public Description {
@@ -63,4 +63,4 @@ void describe_inode(const Inode&, struct stat&);
 /// The end of a path that names a descriptor.
 PathEnd end_at(const std::shared_ptr<Description>&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -10,7 +10,7 @@
 #include "kernel/files/sdk_output.hpp"
 #include "kernel/terminal/terminal.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int flag_of_large_files = 0100000;  // glibc defines O_LARGEFILE as 0
@@ -154,4 +154,4 @@ std::shared_ptr<Description> FileSystem::Parts::open(Process& process, const Pat
   return file;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include "kernel/files/disk.hpp"
 #include "kernel/files/file_system.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct LockWait {
   InodePtr file;
@@ -41,4 +41,4 @@ struct FileSystem::Parts {
   std::uint32_t last_rename_cookie = 0;               ///< for inotify
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 // in their order, except in the model Posix. ext4.hpp describes what the model Ext4 adds.
 #include "kernel/files/ext4.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::size_t most_files_in_sentence = 5;
@@ -219,4 +219,4 @@ std::string SimulatedDisk::lose_power() {
   return sentence;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct ByteRange {
   std::uint64_t begin = 0, end = 0;  ///< the end does not belong to it
@@ -58,4 +58,4 @@ class ByteRanges {
   std::uint64_t size_ = 0;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

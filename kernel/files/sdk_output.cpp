@@ -4,7 +4,7 @@
 
 #include "kernel/core/scheduler.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 SdkOutput::SdkOutput(Kernel& kernel, InodePtr device, int command, int open_flags)
     : OpenInode(std::move(device)),
@@ -45,4 +45,4 @@ void SdkOutput::hand_over(std::string line, bool is_cut) {
       {.command = command_, .is_error = false, .text = std::move(line), .is_cut = is_cut, .is_of_sdk = true});
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 #include "kernel/files/open_file.hpp"
 #include "sim/core/json_nesting.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// It hands over the lines of each thread apart, because an SDK may write a line in many calls and without a lock.
 /// The end of an object of JSON also ends a line, because the line break may never come.
@@ -33,4 +33,4 @@ class SdkOutput final : public OpenInode {
   std::map<int, Line> unfinished_;  // by thread
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 #include "kernel/files/tree.hpp"
 #include "sim/scenario/machines/shell_path.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 InodePtr make_unlisted_entry(const InodePtr& directory, std::string_view name, mode_t mode) {
@@ -135,4 +135,4 @@ void SearchPath::reveal(std::string& path, std::vector<std::string>& arguments, 
   }
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -14,7 +14,7 @@
 #include "kernel/core/kernel.hpp"
 #include "kernel/files/inode.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class FileTree;
 
@@ -57,4 +57,4 @@ class SearchPath {
   mutable int nested_lookups_ = 0;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

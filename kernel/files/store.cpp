@@ -12,7 +12,7 @@
 
 #include "kernel/files/janitor.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::size_t most_real_descriptors = 10;
@@ -381,4 +381,4 @@ void FileBytes::resize(std::uint64_t size) {
   size_ = size;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

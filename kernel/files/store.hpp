@@ -9,7 +9,7 @@
 #include "kernel/basics.hpp"
 #include "kernel/files/ranges.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class Janitor;
 
@@ -125,4 +125,4 @@ class FileBytes {
   ByteRanges written_;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

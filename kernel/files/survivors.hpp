@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/files/disk.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Which changes of one file survive. They are counted from 0.
 struct Survivors {
@@ -32,4 +32,4 @@ struct SurvivingFile {
   Survivors survivors;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -10,7 +10,7 @@
 #include "sim/core/hash.hpp"
 #include "sim/scenario/machines/python_bytecode.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int most_links_in_path = 40;
@@ -217,4 +217,4 @@ std::string FileTree::path_of(const PathEnd& end) {
   return end.has_plain_name() ? path_below(path_of(*end.folder), end.name) : path_of(*end.inode);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -7,7 +7,7 @@
 #include "kernel/files/search_path.hpp"
 #include "sim/scenario/machines/host_view.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Where a path leads.
 struct PathEnd {
@@ -94,4 +94,4 @@ class FileTree {
   std::map<std::string, InodePtr> tmpfs_;  // of the latest lay_out(), by path
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

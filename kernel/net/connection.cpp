@@ -3,7 +3,7 @@
 
 #include <netinet/tcp.h>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 // What tcp_retries2 = 15 and tcp_orphan_retries = 8 come to.
@@ -366,4 +366,4 @@ void Connection::keep_alive() {
   send_probe();
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

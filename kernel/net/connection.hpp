@@ -5,7 +5,7 @@
 #pragma once
 #include "kernel/net/parts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class ByteQueue {
  public:
@@ -172,4 +172,4 @@ class Connection : public std::enable_shared_from_this<Connection> {
 /// Answers a segment that belongs to no connection.
 void refuse_segment(Network::Parts&, const Packet&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 
 #include <netinet/tcp.h>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr Duration ack_delay = 40ms;
@@ -202,4 +202,4 @@ void Connection::end_if_done() {
   }
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -1,7 +1,7 @@
 // What Machine::watch_streams() sees of a connection, and how it holds or breaks it.
 #include "kernel/net/connection.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 void Connection::tap(StreamData::Kind kind, std::string_view bytes) {
   if (stream_ == 0) return;
@@ -35,4 +35,4 @@ void Connection::break_with(std::optional<std::string_view> last_bytes) {
   release();
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 #include "kernel/core/constant_names.hpp"
 #include "kernel/net/interfaces.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 template <class T> T control_value(const ControlMessage& message) {
@@ -102,4 +102,4 @@ void append_ip_control(const Kernel& kernel, const Socket& socket, const Packet&
   append(IPPROTO_IP, IP_RECVORIGDSTADDR, IP_ORIGDSTADDR, ip4);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/net/socket.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// The IP header fields that a sender controls. IPv6 calls them hop limit and traffic class. They travel in
 /// Packet::window, which UDP does not otherwise use, so that the packets in stored traces keep their format.
@@ -34,4 +34,4 @@ SendParameters send_parameters(Kernel&, const Socket&, bool is_ip6, const Contro
 /// Appends the control messages that the socket's options request for a received packet, in the order of Linux.
 void append_ip_control(const Kernel&, const Socket&, const Packet&, ControlMessages&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

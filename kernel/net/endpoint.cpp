@@ -2,7 +2,7 @@
 
 #include <cstddef>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 Endpoint ip4_endpoint(std::uint32_t address, std::uint16_t port) {
@@ -39,4 +39,4 @@ std::string name_of(const Endpoint& endpoint, int family) {
   return std::string(bytes_of(ip6));
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 
 #include "kernel/basics.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// An address and a port, in the byte order of the host. A mapped address of IPv4 is an ordinary one.
 struct Endpoint {
@@ -33,4 +33,4 @@ int family_of(std::string_view name);
 Endpoint endpoint_of(std::string_view name, int family);
 std::string name_of(const Endpoint&, int family);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

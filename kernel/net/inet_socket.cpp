@@ -3,7 +3,7 @@
 #include "kernel/net/connection.hpp"
 #include "kernel/net/interfaces.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Whether a socket that is bound to `bound` gets the packets for `other`.
@@ -151,4 +151,4 @@ bool InetSocket::is_in_use(const Endpoint& wanted, bool may_share) const {
   return false;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

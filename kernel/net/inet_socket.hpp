@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/net/parts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 inline constexpr unsigned first_ephemeral_port = 32768, ephemeral_ports = 28232;
 
@@ -54,4 +54,4 @@ class InetSocket : public Socket {
   bool is_in_table_ = false;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

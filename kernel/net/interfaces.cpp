@@ -13,7 +13,7 @@
 #include "kernel/core/constant_names.hpp"
 #include "kernel/net/parts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 std::string netlink_attribute(std::uint16_t type, std::string_view value) {
@@ -233,4 +233,4 @@ long control_interfaces(Call& call, unsigned long request, Address argument) {
   return -ENODEV;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include "kernel/core/kernel.hpp"
 #include "kernel/net/endpoint.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct NetworkInterface {
   int index;
@@ -30,4 +30,4 @@ NetworkInterface interface_for(const Kernel&, std::uint32_t address);
 /// The size of the largest IP packet that reaches the destination without fragmentation.
 int path_mtu(const Kernel&, const Endpoint& destination);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/files/file_system.hpp"
 #include "kernel/net/parts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 ucred ucred_of(const Process& process) {
   return {process.id, process.credentials.user.effective, process.credentials.group.effective};
@@ -358,4 +358,4 @@ void drop_rights(Network::Parts& network) {
   for (const auto& [inode, socket] : network.local_sockets) socket->move_rights_to(rights);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

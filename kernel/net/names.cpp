@@ -3,7 +3,7 @@
 
 #include "kernel/net/parts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 struct DnsHeader {
@@ -81,4 +81,4 @@ std::string answer_dns(Network::Parts& network, std::string_view query) {
   return response;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include "kernel/net/inet_socket.hpp"
 #include "sim/core/hash.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::uint32_t name_server = 0x7f000035;  // 127.0.0.53
@@ -172,4 +172,4 @@ void Network::lose_power() {
   parts_->local_packets.clear();
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

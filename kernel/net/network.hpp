@@ -4,7 +4,7 @@
 #pragma once
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class Network {
  public:
@@ -23,4 +23,4 @@ class Network {
   std::unique_ptr<Parts> parts_;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 #include <compare>
 #include <cstdint>
 
-namespace faultline::nodes {
+namespace faultline::kernel {
 
 struct OpenPort {
   std::uint16_t number;
@@ -16,4 +16,4 @@ struct ListenerLoad {
   bool has_queue = false;
 };
 
-}  // namespace faultline::nodes
+}  // namespace faultline::kernel

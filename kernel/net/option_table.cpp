@@ -9,7 +9,7 @@
 
 #include "kernel/net/datagram_control.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr NumberOption number_options[] = {
@@ -135,4 +135,4 @@ int SocketOptions::get(int level, int number) const {
   return found == others.end() ? option->usual : found->second;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

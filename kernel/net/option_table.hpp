@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/net/socket.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct NumberOption {
   int level, number;
@@ -24,4 +24,4 @@ const FixedOption* find_fixed_option(int level, int number);
 /// Whether ENOPROTOOPT is also a normal result on Linux, so that programs probe the option and continue without it.
 bool is_probed_option(int level, int number);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

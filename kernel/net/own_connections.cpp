@@ -4,7 +4,7 @@
 
 #include "kernel/net/endpoint.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 int OwnConnections::connect(std::uint32_t address, std::uint16_t port) {
   constexpr unsigned first_port = 32768, ports = 28232;
@@ -87,4 +87,4 @@ bool OwnConnections::transfer(int number, Open& open) {
   }
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

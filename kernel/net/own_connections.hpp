@@ -3,7 +3,7 @@
 #include "kernel/net/connection.hpp"
 #include "kernel/net/socket.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// The functions are those of Machine. A number that means nothing any more is ignored.
 class OwnConnections {
@@ -33,4 +33,4 @@ class OwnConnections {
   int next_number_ = 0;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 
 #include "kernel/net/socket.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class Connection;   // net/connection.hpp
 class InetSocket;   // net/inet_socket.hpp
@@ -72,4 +72,4 @@ void drop_rights(Network::Parts&);
 /// The answer to a query of DNS. Empty if it is no query.
 std::string answer_dns(Network::Parts&, std::string_view query);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

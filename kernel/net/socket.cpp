@@ -6,7 +6,7 @@
 #include "kernel/calls/call.hpp"
 #include "kernel/net/parts.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 Socket::Socket(Network::Parts& network, int family, int type, int protocol)
     : family(family),
@@ -44,4 +44,4 @@ void Socket::describe(struct stat& status) const {
   status.st_ino = inode;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -9,7 +9,7 @@
 
 struct tcp_info;
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Piece;  // calls/call.hpp
 
@@ -140,4 +140,4 @@ void write_socket_name(const Call&, std::string_view name, Address address, Addr
 /// descriptions. calls/socket_transfer.cpp defines it.
 std::optional<long> read_to_low_water_mark(Call&, const Description&, const std::vector<Piece>&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include "kernel/net/connection.hpp"
 #include "kernel/net/inet_socket.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 class TcpSocket : public InetSocket {
@@ -223,4 +223,4 @@ std::shared_ptr<Connection> accept_bare_connection(Socket& listener) {
   return dynamic_cast<TcpSocket&>(listener).take_ready_connection();
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

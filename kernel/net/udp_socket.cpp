@@ -8,7 +8,7 @@
 #include "kernel/net/inet_socket.hpp"
 #include "kernel/net/interfaces.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 class UdpSocket : public InetSocket {
@@ -197,4 +197,4 @@ std::shared_ptr<Socket> make_udp_socket(Network::Parts& network, int family) {
   return std::make_shared<UdpSocket>(network, family);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

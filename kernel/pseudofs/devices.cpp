@@ -1,7 +1,7 @@
 // devices.cpp: /dev.
 #include "kernel/files/made_up.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 void make_up_dev(FileTree& tree, const InodePtr& folder) {
   const auto add = [&](std::string_view name, mode_t mode) {
@@ -25,4 +25,4 @@ void make_up_dev(FileTree& tree, const InodePtr& folder) {
     add(name, S_IFLNK | 0777)->target = std::string("/proc/self/fd") + suffix;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

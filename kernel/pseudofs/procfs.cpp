@@ -7,7 +7,7 @@
 #include "kernel/pseudofs/pseudofs.hpp"
 #include "kernel/ptrace/cpu_profile.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 std::string proc_cpuinfo(const Kernel& kernel) {
@@ -127,4 +127,4 @@ void make_up_proc(FileTree&, Kernel& kernel, const InodePtr& folder) {
   folder->make_entries = [&kernel](Process& reader) { return instantiate(procfs_root(kernel, reader)); };
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

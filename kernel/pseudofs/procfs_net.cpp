@@ -6,7 +6,7 @@
 #include "kernel/net/socket.hpp"
 #include "kernel/pseudofs/pseudofs.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// A group of /proc/net/snmp: one line with the names of counters, and one with their values.
@@ -113,4 +113,4 @@ PseudoNodes procfs_net(const Kernel& kernel) {
                                     snmp_group("Udp", "InDatagrams NoPorts InErrors OutDatagrams"))}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

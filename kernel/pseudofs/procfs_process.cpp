@@ -12,7 +12,7 @@
 #include "kernel/ptrace/regions.hpp"
 #include "kernel/terminal/terminal.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::size_t longest_comm = 15;
@@ -355,4 +355,4 @@ PseudoNodes procfs_process(Kernel& kernel, int pid) {
   return task ? proc_task_directory(*task) : PseudoNodes{};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/net/socket.hpp"
 #include "kernel/pseudofs/pseudofs.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// A UUID of version 4 (RFC 9562).
@@ -98,4 +98,4 @@ PseudoNodes procfs_sysctl(Kernel& kernel) {
           {"vm", PseudoNode::directory(sysctl_vm)}};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 #include <cstdarg>
 #include <cstdio>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 InodePtr instantiate_node(const PseudoNode& node) {
@@ -93,4 +93,4 @@ std::string cpu_mask_text(CpuSet cpus) {
   return cpus >> 32 == 0 ? string_printf("%lx", cpus) : string_printf("%lx,%08lx", cpus >> 32, cpus & UINT32_MAX);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -7,7 +7,7 @@
 #pragma once
 #include "kernel/files/tree.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct PseudoNode;
 /// A key is a relative path. The directories on that path exist implicitly.
@@ -47,4 +47,4 @@ PseudoNodes procfs_process(Kernel&, int pid);  ///< /proc/PID
 PseudoNodes procfs_net(const Kernel&);         ///< /proc/net
 PseudoNodes procfs_sysctl(Kernel&);            ///< /proc/sys
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include "kernel/net/interfaces.hpp"
 #include "kernel/pseudofs/pseudofs.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// The caches are those that cpuid reports (trace/cpu_profile.hpp).
@@ -189,4 +189,4 @@ void make_up_sys(FileTree&, Kernel& kernel, const InodePtr& folder) {
   folder->make_entries = [&kernel](Process&) { return instantiate(sysfs_root(kernel)); };
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -9,7 +9,7 @@
 #include "kernel/elf/demangle.hpp"
 #include "kernel/ptrace/unwind.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int most_named_callers = 4;  // an unoptimized std::lock_guard is three calls above pthread_mutex_lock
@@ -188,4 +188,4 @@ std::vector<StackFrame> Backtracer::stack_of(const Tracee& tracee) {
   return stack;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

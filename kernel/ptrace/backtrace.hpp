@@ -11,7 +11,7 @@
 #include "kernel/files/store.hpp"
 #include "kernel/ptrace/regions.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class Backtracer {
  public:
@@ -54,4 +54,4 @@ class Backtracer {
   std::map<std::string, Sources> sources_;  ///< by host path
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

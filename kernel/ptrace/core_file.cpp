@@ -11,7 +11,7 @@
 #include "kernel/ptrace/regions.hpp"
 #include "kernel/vdso/layout.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 std::string core_note(std::uint32_t type, std::string_view content) {
@@ -129,4 +129,4 @@ void write_core_file(const std::string& path, const std::vector<const Thread*>& 
   std::filesystem::resize_file(path, end);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

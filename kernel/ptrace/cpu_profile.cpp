@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 enum CpuidLeaf : std::uint32_t {
@@ -149,4 +149,4 @@ std::string cpu_flags() {
   return flags;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct CpuidResult {
   std::uint32_t eax = 0, ebx = 0, ecx = 0, edx = 0;
@@ -22,4 +22,4 @@ std::string cpu_vendor();
 std::string cpu_model_name();
 std::string cpu_flags();
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -8,7 +8,7 @@
 #include "kernel/ptrace/core_file.hpp"
 #include "kernel/ptrace/tracer.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 template <class T> std::vector<T*> living_threads_of(Kernel& kernel, const Process& process) {
@@ -61,4 +61,4 @@ std::vector<Machine::StoppedProcess> detach(Kernel& kernel) {
   return stopped;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

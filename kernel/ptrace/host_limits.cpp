@@ -6,7 +6,7 @@
 
 #include "kernel/ptrace/spawn.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 HostLimits host_limits() {
   struct Resource {
@@ -30,4 +30,4 @@ HostLimits host_limits() {
   return limits;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

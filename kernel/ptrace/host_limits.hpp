@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct HostLimits {
   std::vector<std::string> names{};  ///< of those that restrict a machine, such as "ulimit -v 600000"
@@ -12,4 +12,4 @@ struct HostLimits {
 
 HostLimits host_limits();
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

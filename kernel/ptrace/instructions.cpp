@@ -7,7 +7,7 @@
 
 #include "kernel/ptrace/cpu_profile.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 void answer_cpuid(user_regs_struct& registers) {
@@ -61,4 +61,4 @@ bool answer_instruction(Tracee& tracee, std::uint64_t ticks) {
   return true;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/ptrace/tracee.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 // In a virtual machine, the trap of cpuid doubles the cost of each stop. But programs look at the processor soon after
 // they have loaded code. So the trap ends when a thread has made so many calls without new code and without cpuid.
@@ -17,4 +17,4 @@ bool is_at_cpuid(const Tracee&);
 /// At a stop with SIGSEGV. Returns false if the cause is not rdtsc, rdtscp or cpuid. `ticks` is the result of rdtsc.
 bool answer_instruction(Tracee&, std::uint64_t ticks);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

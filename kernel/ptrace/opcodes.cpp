@@ -4,7 +4,7 @@
 
 #include "kernel/ptrace/regions.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::size_t longest_instruction = 15;
@@ -68,4 +68,4 @@ Opcode next_opcode(const Tracee& tracee) {
   return {is_store && base != BaseRegister::Rbp ? Kind::Store : Kind::Plain};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

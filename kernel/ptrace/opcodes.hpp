@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/ptrace/tracee.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Opcode {
   enum class Kind : std::uint8_t {
@@ -22,4 +22,4 @@ struct Opcode {
 /// The instruction that the thread executes next.
 Opcode next_opcode(const Tracee&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 #include "kernel/core/signals.hpp"
 #include "kernel/vdso/layout.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// Each function returns nothing if the turn continues, and otherwise how it has ended.
@@ -80,4 +80,4 @@ std::optional<Spin> run_probe(Tracee& tracee, Probe& probe, const std::function<
   return end;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

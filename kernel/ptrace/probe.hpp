@@ -7,7 +7,7 @@
 #include "kernel/ptrace/opcodes.hpp"
 #include "kernel/ptrace/spin.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Probe {
   Address breakpoint = 0;
@@ -31,4 +31,4 @@ bool can_probe(const Thread&);
 /// to its next stop.
 std::optional<Spin> run_probe(Tracee&, Probe&, const std::function<Spin()>& run);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 
 #include "kernel/elf/elf_file.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 // endbr64; push rax; getrandom(rsp, 4, 0); pop rax; ret; two bytes that fill the last word
@@ -37,4 +37,4 @@ bool replace_random_device(const Tracee& tracee, Address address) {
   return tracee.write_code(address, code_for_getrandom);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #pragma once
 #include "kernel/ptrace/tracee.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct RandomDeviceInFile {
   std::optional<std::uint64_t> offset{};  ///< of the function, in the file
@@ -16,4 +16,4 @@ RandomDeviceInFile find_random_device(const std::string& path);
 /// Replaces the function at this address of a private mapping by one that calls getrandom. Returns false if that fails.
 bool replace_random_device(const Tracee&, Address);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

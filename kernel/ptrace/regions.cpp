@@ -7,7 +7,7 @@
 #include <fstream>
 #include <sstream>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 std::vector<MemoryRegion> read_memory_map(const std::string& path) {
@@ -78,4 +78,4 @@ void read_region(const Tracee& tracee, const MemoryRegion& region, Pages pages,
   if (map >= 0) close(map);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 
 #include "kernel/ptrace/tracee.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// A line of /proc/PID/maps.
 struct MemoryRegion {
@@ -36,4 +36,4 @@ enum class Pages : std::uint8_t {
 /// Calls `use` with pieces of the region, and leaves out what cannot be read.
 void read_region(const Tracee&, const MemoryRegion&, Pages, const std::function<void(Address, std::string_view)>& use);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

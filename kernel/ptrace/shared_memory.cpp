@@ -12,7 +12,7 @@
 
 #include "kernel/ptrace/cpu_profile.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 // A process in a user namespace cannot open /proc/PID/fd of the supervisor. So it is a file in the store.
@@ -147,4 +147,4 @@ void SharedMemory::prepare_program(Tracee& tracee, Draws& random, const Credenti
   replace_auxiliary_vector(tracee, random, credentials);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 #include "kernel/ptrace/tracee.hpp"
 #include "kernel/vdso/layout.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// The bytes of vdso/clock.cpp. cmake/vdso.cmake defines it.
 std::string_view vdso_image();
@@ -37,4 +37,4 @@ class SharedMemory {
   std::size_t used_scratch_ = 0;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

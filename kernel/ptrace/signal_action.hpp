@@ -2,7 +2,7 @@
 #pragma once
 #include "kernel/basics.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 using SignalSet = std::uint64_t;
 constexpr SignalSet set_of(int signal) { return SignalSet{1} << (signal - 1); }
@@ -18,4 +18,4 @@ struct SignalAction {
   bool has_handler() const { return handler > ignore; }
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -22,7 +22,7 @@
 #include "kernel/snapshot/stub.hpp"
 #include "kernel/vdso/layout.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 // ---- the filter
@@ -192,4 +192,4 @@ Tracee spawn_isolated(const char* folder, void* shared) {
                           : "this system forbids ptrace, or a debugger traces Faultline");
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 
 #include "kernel/ptrace/tracee.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// An anonymous mapping of this size or more stops the thread, because the host might find it too large for its memory.
 constexpr std::uint32_t large_mapping = 1U << 30;
@@ -18,4 +18,4 @@ constexpr long ptrace_options = PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PT
 /// arguments may be null. Throws std::runtime_error with one sentence that names what the host forbids.
 Tracee spawn_isolated(const char* folder, void* shared);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

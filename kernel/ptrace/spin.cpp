@@ -6,7 +6,7 @@
 #include "kernel/ptrace/opcodes.hpp"
 #include "kernel/ptrace/regions.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int longest_spin_cycle = 1000;  // instructions. The sweeper of Go 1.19 spins in a cycle of 154
@@ -86,4 +86,4 @@ std::optional<Spin> SpinSearch::run_if_due(Tracee& tracee, Duration cpu_time) {
   return spin;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

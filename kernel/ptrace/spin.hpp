@@ -6,7 +6,7 @@
 #pragma once
 #include "kernel/ptrace/tracee.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Spin {
   bool is_cycle = false;
@@ -31,4 +31,4 @@ class SpinSearch {
 /// For a thread that was in a cycle before other threads ran: is it still?
 Spin follow_cycle(Tracee&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

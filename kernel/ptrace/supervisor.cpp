@@ -10,7 +10,7 @@
 #include <stdexcept>
 #include <string>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 int watchdog_signal() { return SIGRTMIN + 7; }
@@ -105,4 +105,4 @@ void Supervisor::end_work() {
   if (--depth_ == 0) mask_watchdog(SIG_BLOCK);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

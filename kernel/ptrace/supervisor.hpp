@@ -8,7 +8,7 @@
 #include <ctime>
 #include <memory>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class Supervisor {
  public:
@@ -36,4 +36,4 @@ class Supervisor {
   int depth_ = 0;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -159,7 +159,7 @@ faultline_syscall_handler:
 )");
 extern "C" const std::array<char, 512> faultline_syscall_handler;
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 // vdso/clock.cpp checks the other constants of the handler.
@@ -226,4 +226,4 @@ void patch_syscall_site(Tracee& tracee) {
     tracee.write_code(site, code);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

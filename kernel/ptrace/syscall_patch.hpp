@@ -6,7 +6,7 @@
 #pragma once
 #include "kernel/ptrace/tracee.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// A patch changes at most so many bytes, which end with the syscall instruction.
 constexpr Address size_of_syscall_site = 8;
@@ -15,4 +15,4 @@ constexpr Address size_of_syscall_site = 8;
 /// code is writable or generated, or if no page nearby is free.
 void patch_syscall_site(Tracee&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

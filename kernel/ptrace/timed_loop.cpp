@@ -6,7 +6,7 @@
 #include "kernel/core/signals.hpp"
 #include "kernel/vdso/layout.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::uint32_t steps_in_part = 120;  // enough to return from the clock and compute a count
@@ -133,4 +133,4 @@ Spin run_with_loop_searches(Thread& thread, SharedLayout& layout, const std::fun
   return search.end ? *search.end : run();
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

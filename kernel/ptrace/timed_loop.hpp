@@ -8,11 +8,11 @@
 #pragma once
 #include "kernel/ptrace/probe.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct SharedLayout;  // vdso/layout.hpp
 
 /// Runs a turn that begins without a signal. `run` lets the thread run to its next stop.
 Spin run_with_loop_searches(Thread&, SharedLayout&, const std::function<Spin()>& run);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -16,7 +16,7 @@
 
 #include "kernel/coverage/function_traps.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr long kernel_restarts_call = -513;  // ERESTARTNOINTR
@@ -382,4 +382,4 @@ std::string Tracee::vector_registers() const {
   return bytes;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

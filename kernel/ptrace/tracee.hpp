@@ -9,7 +9,7 @@
 
 #include "kernel/ptrace/signal_action.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 class FunctionTraps;  // coverage/function_traps.hpp
 
@@ -139,4 +139,4 @@ class Tracee {
   std::uint64_t held_in_clone_ = 0;  ///< signals that were blocked only for that call
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

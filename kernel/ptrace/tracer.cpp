@@ -20,7 +20,7 @@
 #include "kernel/ptrace/supervisor.hpp"
 #include "kernel/ptrace/timed_loop.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 // On Linux, timers would fire and other threads would run during a computation this long, which spans many time slices.
@@ -303,4 +303,4 @@ Turn Tracer::run(Thread& thread, int signal, std::int64_t free_clock_reads, Prob
   return {Turn::Kind::Signal, stop->signal};
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

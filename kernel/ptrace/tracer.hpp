@@ -6,7 +6,7 @@
 
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct PreparedResults;  // vdso/layout.hpp
 struct Probe;            // ptrace/probe.hpp
@@ -78,4 +78,4 @@ class Tracer {
 std::vector<Machine::StoppedProcess> write_cores(Kernel&, const std::string& folder);
 std::vector<Machine::StoppedProcess> detach(Kernel&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

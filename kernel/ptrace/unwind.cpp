@@ -5,7 +5,7 @@
 #include <array>
 #include <utility>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::size_t most_frames = 40;  // enough to get from a syscall to the handler of a request
@@ -74,4 +74,4 @@ std::vector<Address> unwind_by_tables(const Tracee& tracee, const std::map<Addre
   return calls.empty() ? unwind_by_frame_pointers(tracee) : calls;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -4,7 +4,7 @@
 
 #include "kernel/ptrace/tracee.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 // Both return the address of the current instruction, and then an address inside each call instruction.
 
@@ -13,4 +13,4 @@ std::vector<Address> unwind_by_frame_pointers(const Tracee&);
 /// Uses the unwind tables of the host files that are loaded at these addresses. Without tables, it follows rbp.
 std::vector<Address> unwind_by_tables(const Tracee&, const std::map<Address, std::string>& binaries);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

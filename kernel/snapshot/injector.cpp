@@ -15,7 +15,7 @@
 #include "kernel/ptrace/spawn.hpp"
 #include "kernel/snapshot/stub.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr int syscall_exit_stop = SIGTRAP | 0x80;
@@ -130,4 +130,4 @@ void Injector::park() {
   checked_ptrace(PTRACE_DETACH, id_);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

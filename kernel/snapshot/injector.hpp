@@ -8,7 +8,7 @@
 #include "kernel/ptrace/tracee.hpp"
 #include "kernel/vdso/layout.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Throws with `errno` if the result of a C library function is negative.
 void require_of_host(long result, const char* function);
@@ -52,4 +52,4 @@ class Injector {
   bool is_seccomp_stop_ = false;  // at the stub
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

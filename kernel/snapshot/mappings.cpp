@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 struct ForkAdvice {
@@ -114,4 +114,4 @@ void Remapper::remap(Injector& process, const AddressSpace& memory, const std::v
   }
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include "kernel/ptrace/regions.hpp"
 #include "kernel/snapshot/injector.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// Between these two, fork() also copies the regions with MADV_DONTFORK or MADV_WIPEONFORK.
 void suspend_fork_advice(Injector&, const std::vector<MemoryRegion>&);
@@ -31,4 +31,4 @@ class Remapper {
   std::map<std::string, AnonymousFile> anonymous_;  // by name in the store
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

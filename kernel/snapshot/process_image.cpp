@@ -13,7 +13,7 @@
 #include "kernel/core/signals.hpp"
 #include "kernel/snapshot/stub.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 std::string xsave_area_of(const Tracee& tracee) {
@@ -106,4 +106,4 @@ void ProcessImage::restore(pid_t copy, Remapper& remapper) const {
   process_.real_id = copy;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 #include "kernel/core/kernel.hpp"
 #include "kernel/snapshot/mappings.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// An image is valid until its process runs again. All functions throw std::runtime_error or Errno.
 class ProcessImage {
@@ -32,4 +32,4 @@ class ProcessImage {
   std::vector<MemoryRegion> regions_;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -16,7 +16,7 @@
 #include "kernel/ptrace/tracer.hpp"
 #include "kernel/snapshot/process_image.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 /// The part of a thread's state that ptrace cannot copy at the moment, or null.
@@ -149,4 +149,4 @@ std::uint64_t memory_of_machines(const std::vector<Kernel*>& kernels) {
   return bytes;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -15,9 +15,9 @@
 #pragma once
 #include "kernel/core/kernel.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 ForkResult fork_machines(const std::vector<Kernel*>&);          ///< see Machine::fork()
 std::uint64_t memory_of_machines(const std::vector<Kernel*>&);  ///< see Machine::memory_bytes()
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

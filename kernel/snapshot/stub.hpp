@@ -3,7 +3,7 @@
 #include "kernel/basics.hpp"
 #include "kernel/vdso/layout.hpp"
 
-namespace faultline::nodes::os::injection_stub {
+namespace faultline::kernel::injection_stub {
 
 using std::string_view_literals::operator""sv;
 
@@ -19,4 +19,4 @@ constexpr std::string_view code =
 constexpr Address end = SharedLayout::vdso_address + SharedLayout::vdso_size;
 constexpr Address call = end - code.size(), stop = call + 2, park = call + 12, after_park = park + 2;
 
-}  // namespace faultline::nodes::os::injection_stub
+}  // namespace faultline::kernel::injection_stub

@@ -2,7 +2,7 @@
 #include "kernel/core/signals.hpp"
 #include "kernel/terminal/terminal.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 bool Terminal::attach(Process& process) {
   if (session != 0 || process.session != process.id || !process.terminal.expired()) return false;
@@ -53,4 +53,4 @@ void leave_terminal(Kernel& kernel, Process& process) {
   for (const int signal : {SIGHUP, SIGCONT}) signal_group(kernel, process.group_at_hangup, kernel_signal(signal));
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 #include <csignal>
 #include <utility>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 constexpr std::size_t tty_tab_width = 8;
@@ -217,4 +217,4 @@ void LineDiscipline::transmit(cc_t byte) {
   output += static_cast<char>(byte);
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -6,7 +6,7 @@
 
 #include "kernel/basics.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// The kernel's struct termios2, which differs from the C library's termios. The defaults are those of a new pty.
 struct Termios {
@@ -73,4 +73,4 @@ class LineDiscipline {
   std::size_t column_ = 0, line_start_column_ = 0;
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -3,7 +3,7 @@
 #include "kernel/files/parts.hpp"
 #include "kernel/terminal/terminal.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 class PtyEnd : public OpenInode {
@@ -167,4 +167,4 @@ std::shared_ptr<Description> open_terminal(Kernel& kernel, Process& process, con
   return slave;
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

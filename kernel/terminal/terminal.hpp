@@ -10,7 +10,7 @@
 #include "kernel/files/inode.hpp"
 #include "kernel/terminal/line_discipline.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 struct Terminal : std::enable_shared_from_this<Terminal> {
   Terminal(Kernel& owner, InodePtr slave) : kernel(owner), inode(std::move(slave)) {}
@@ -45,4 +45,4 @@ long tty_ioctl(Call&, Terminal&, bool is_master, unsigned long request, Address 
 /// Releases the controlling terminal of a process that exits. A session leader's exit sends SIGHUP to the foreground.
 void leave_terminal(Kernel&, Process&);
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

@@ -5,7 +5,7 @@
 #include "kernel/core/signals.hpp"
 #include "kernel/terminal/terminal.hpp"
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 namespace {
 
 // The C library defines these in terms of a struct that it does not declare.
@@ -185,4 +185,4 @@ long tty_ioctl(Call& call, Terminal& terminal, bool is_master, unsigned long req
   return TtyRequest{call, terminal, is_master, request, argument}.run();
 }
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

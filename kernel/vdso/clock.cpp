@@ -10,7 +10,7 @@
 
 #include "kernel/vdso/layout.hpp"
 
-using faultline::nodes::os::SharedLayout;
+using faultline::kernel::SharedLayout;
 
 static_assert(SharedLayout::address == 0x7e90'0000'2000 && SharedLayout::cost_of_clock_read == 50);
 static_assert(offsetof(SharedLayout, monotonic) == 0 && offsetof(SharedLayout, wall) == 8);

@@ -2,7 +2,7 @@
 #pragma once
 #include <cstdint>
 
-namespace faultline::nodes::os {
+namespace faultline::kernel {
 
 /// What the running thread may learn without a stop (kernel/fast_syscalls.hpp).
 struct PreparedResults {
@@ -39,4 +39,4 @@ struct SharedLayout {
   alignas(4096) char scratch[4 << 20];  ///< for Tracer::copy_to_scratch()
 };
 
-}  // namespace faultline::nodes::os
+}  // namespace faultline::kernel

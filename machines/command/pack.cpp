@@ -15,7 +15,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 class PackCommand final : public Command {
@@ -70,10 +70,10 @@ class PackCommand final : public Command {
   }
 
   void print_json(const PackedContents& contents, const Console& console) const {
-    const nlohmann::ordered_json report{{"version", json_output_version},
+    const nlohmann::ordered_json report{{"version", explain::json_output_version},
                                         {"archive", out_},
                                         {"digest", contents.host.digest},
-                                        {"fixed_cpu", nodes::Machine::has_fixed_cpu()},
+                                        {"fixed_cpu", kernel::Machine::has_fixed_cpu()},
                                         {"files", contents.files},
                                         {"names", contents.names},
                                         {"path", contents.host.path},
@@ -99,7 +99,7 @@ class PackCommand final : public Command {
     if (!contents.withheld_files.empty())
       console.out << (contents.needs_withheld_files ? "the recipient must put a copy of each at its path below files/\n"
                                                     : "the failure also happens without these files\n");
-    if (!nodes::Machine::has_fixed_cpu()) console.out << note_about_host_cpu << '\n';
+    if (!kernel::Machine::has_fixed_cpu()) console.out << note_about_host_cpu << '\n';
     console.out << "packed " << counted(contents.files.size(), "file") << " into " << printable(out_)
                 << ", which reproduces the digest " << contents.host.digest << '\n';
   }
@@ -120,4 +120,4 @@ class PackCommand final : public Command {
 
 std::unique_ptr<Command> pack_command() { return std::make_unique<PackCommand>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

@@ -10,7 +10,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline::cli {
 namespace {
 
 class UnpackCommand final : public Command {
@@ -64,4 +64,4 @@ class UnpackCommand final : public Command {
 
 std::unique_ptr<Command> unpack_command() { return std::make_unique<UnpackCommand>(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline::cli

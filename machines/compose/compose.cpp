@@ -12,7 +12,7 @@
 #include "sim/core/confinement.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 namespace {
 
 /// Leaves time for a database to initialize itself before the workload begins.
@@ -328,4 +328,4 @@ LoadResult load_compose_file(const std::string& bytes, const std::string& file,
   return result;
 }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -13,7 +13,7 @@
 
 #include "run/load/load.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 
 using LoadResult = std::variant<Loaded, std::vector<Problem>>;
 
@@ -25,4 +25,4 @@ bool is_compose_file(const std::string& bytes, const std::string& file);
 LoadResult load_compose_file(const std::string& bytes, const std::string& file,
                              const std::function<LoadResult(std::string json)>& load_scenario);
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -7,7 +7,7 @@
 #include "run/files/read_text.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 namespace {
 
 /// Rewrites a key that has two forms in the form that merges.
@@ -221,4 +221,4 @@ void merge_override_file(const std::string& path, Project& project) {
   }
 }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -5,7 +5,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 namespace {
 
 struct RejectedKey {
@@ -124,4 +124,4 @@ std::vector<Error> check_service_keys(const Service& service, Project& project) 
   return errors;
 }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -8,7 +8,7 @@
 #include "sim/scenario/machines/host_view.hpp"
 #include "sim/scenario/machines/project_paths.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 namespace {
 
 struct Mount {
@@ -241,4 +241,4 @@ void check_shared_volumes(Project& project) {
   }
 }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -9,7 +9,7 @@
 #include "machines/compose/variables.hpp"
 #include "machines/images/image.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 
 inline constexpr std::string_view extension_key = "x-faultline";
 
@@ -76,4 +76,4 @@ void add_test_defaults(Tree& machines, Project&);
 /// Adds "aliases" and "after" to the groups, which are members of `machines`.
 void relate_groups(Tree& machines, Project&);
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

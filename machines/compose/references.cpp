@@ -11,7 +11,7 @@
 #include "sim/scenario/machines/machines.hpp"
 #include "sim/scenario/machines/shell_variables.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 namespace {
 
 constexpr std::string_view mark_delimiter = "\uFDD0";  // a noncharacter, which Unicode reserves for internal use
@@ -196,4 +196,4 @@ NamedValues read_private_files(const Scenario& scenario) {
   return values;
 }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -11,7 +11,7 @@
 #include "machines/compose/tree.hpp"
 #include "sim/scenario/machines/secret_filter.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 
 struct EnvFile {
   std::string path;  ///< as written
@@ -55,4 +55,4 @@ std::optional<std::string> read_from_env_files(const std::string& name, std::str
 /// Implements values_in_private_files.
 NamedValues read_private_files(const Scenario&);
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

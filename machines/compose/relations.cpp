@@ -5,7 +5,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 namespace {
 
 struct Dependency {
@@ -161,4 +161,4 @@ class Relations {
 
 void relate_groups(Tree& machines, Project& project) { Relations(machines, project).add_all(); }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -10,7 +10,7 @@
 #include "sim/scenario/machines/host_view.hpp"
 #include "sim/scenario/machines/machine_text.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -334,4 +334,4 @@ Tree group_of_service(const Service& service, Project& project) {
   return group;
 }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -6,7 +6,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/machines/machine_text.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 namespace {
 
 /// Returns "8080:80" for "127.0.0.1:8080:80/tcp" or the long syntax. Empty for UDP, a range, or a random port.
@@ -77,4 +77,4 @@ void add_test_defaults(Tree& machines, Project& project) {
                             "; `x-faultline: {managed: false}` changes that");
 }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -5,7 +5,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 
 const Tree* Tree::member(std::string_view name) const {
   const auto found = std::ranges::find(children, name, &Tree::key);
@@ -105,4 +105,4 @@ std::string json_of(const Tree& value) {
   return value.is_map() ? '{' + inside + '}' : '[' + inside + ']';
 }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

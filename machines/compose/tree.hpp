@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 
 /// A member of a map has the place of its key.
 struct Place {
@@ -79,4 +79,4 @@ std::string json_of(const Tree&);
 /// Parses one YAML document, and resolves its aliases and merge keys. Throws an Error.
 Tree parse_yaml(const std::string& text);
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -7,7 +7,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines/secret_filter.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 namespace {
 
 constexpr auto nowhere = std::string_view::npos;
@@ -286,4 +286,4 @@ std::string value_of_variable(const Tree& value) {
   return sign + std::string(printed, std::to_chars(printed, std::end(printed), number, format).ptr);
 }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -9,7 +9,7 @@
 #include "machines/compose/references.hpp"
 #include "machines/compose/tree.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 
 using Lookup = std::function<std::optional<std::string>(const std::string& name)>;
 using Variables = std::map<std::string, std::string>;
@@ -33,4 +33,4 @@ void read_env_file(const std::string& file, bool is_raw, const Lookup& outer, Va
 /// whose conversion nobody intends.
 std::string value_of_variable(const Tree&);
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

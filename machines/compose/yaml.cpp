@@ -13,7 +13,7 @@
 
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools::compose {
+namespace faultline::compose {
 namespace {
 
 Place place_of_mark(const YAML::Mark& mark) {
@@ -173,4 +173,4 @@ Tree parse_yaml(const std::string& text) {
   return parse_one_document(text);  // a block at its end gains no newline
 }
 
-}  // namespace faultline::tools::compose
+}  // namespace faultline::compose

@@ -27,7 +27,7 @@ Duration random_clock_skew(std::uint64_t seed, ProcessId p) {
   return random_milliseconds_below(largest, Key(seed, stream("clock skew")).of(index(p)));
 }
 
-void apply_boot_variations(nodes::MachineSetup& setup, const Scenario& scenario, ProcessId p) {
+void apply_boot_variations(kernel::MachineSetup& setup, const Scenario& scenario, ProcessId p) {
   const auto varies = [&](BootVariation variation) { return scenario.randomize.contains(variation); };
   if (varies(BootVariation::DirectoryOrder))
     setup.directory_order = Key(scenario.seed, stream("directory order")).of(index(p)).value;

@@ -12,6 +12,6 @@ int random_first_pid(std::uint64_t seed, ProcessId);
 Duration random_boot_delay(std::uint64_t seed);
 Duration random_clock_skew(std::uint64_t seed, ProcessId);
 
-void apply_boot_variations(nodes::MachineSetup&, const Scenario&, ProcessId);
+void apply_boot_variations(kernel::MachineSetup&, const Scenario&, ProcessId);
 
 }  // namespace faultline

@@ -17,8 +17,8 @@ namespace {
 thread_local std::function<void(Computer&)> watch_of_new_computers;
 
 /// Returns nothing for an event that cannot trigger a fault.
-std::optional<TriggerEvent> trigger_event_of(nodes::MachineOutput::Event::Kind kind) {
-  using Kind = nodes::MachineOutput::Event::Kind;
+std::optional<TriggerEvent> trigger_event_of(kernel::MachineOutput::Event::Kind kind) {
+  using Kind = kernel::MachineOutput::Event::Kind;
   constexpr std::pair<Kind, TriggerEvent> events[] = {
       {Kind::Syncs, TriggerEvent::Syncs},     {Kind::Synced, TriggerEvent::Synced},
       {Kind::Renames, TriggerEvent::Renames}, {Kind::Accepts, TriggerEvent::Accepts},
@@ -31,13 +31,13 @@ std::optional<TriggerEvent> trigger_event_of(nodes::MachineOutput::Event::Kind k
   return {};
 }
 
-std::string note_about_event(const nodes::MachineOutput::Event& event) {
+std::string note_about_event(const kernel::MachineOutput::Event& event) {
   const auto trigger = trigger_event_of(event.kind);
   return trigger ? note_of({*trigger, event.text}) : "[" + event.text + "]";
 }
 
-std::vector<nodes::Machine*> machines_in_equipment(const EquipmentOfRun& run) {
-  std::vector<nodes::Machine*> machines;
+std::vector<kernel::Machine*> machines_in_equipment(const EquipmentOfRun& run) {
+  std::vector<kernel::Machine*> machines;
   for (const auto& [process, _] : run.all())
     if (Computer* const computer = Computer::find(run, process)) machines.push_back(&computer->machine());
   return machines;
@@ -59,7 +59,7 @@ EquipmentOfRun& Computer::equipment_of(const Context& ctx) {
   return *ctx.step().equipment;
 }
 
-nodes::MachineSetup Computer::completed(nodes::MachineSetup setup, const Context& ctx) {
+kernel::MachineSetup Computer::completed(kernel::MachineSetup setup, const Context& ctx) {
   const Scenario& scenario = equipment_of(ctx).scenario();
   const Key key = Key(scenario.seed, stream("machine")).of(index(ctx.self()));
   setup.seed = key.value;
@@ -81,14 +81,14 @@ Computer& Computer::add(const Context& ctx, std::unique_ptr<Computer> computer) 
   return added;
 }
 
-Computer::Computer(EquipmentOfRun& run, nodes::MachineSetup setup)
+Computer::Computer(EquipmentOfRun& run, kernel::MachineSetup setup)
     : run_(run),
       name_(setup.name),
       machine_(std::move(setup)) {}
 
 bool Computer::is_in_fast_mode() const { return run_.now() >= run_.scenario().fast_from.value_or(Time::max()); }
 
-nodes::Machine& Computer::at(const Context& ctx) {
+kernel::Machine& Computer::at(const Context& ctx) {
   machine_.set_fast_mode(is_in_fast_mode());
   wall_ahead_ = ctx.step().clock_set_by;
   machine_.set_time(monotonic_time_of(ctx), wall_ahead_);
@@ -96,11 +96,11 @@ nodes::Machine& Computer::at(const Context& ctx) {
 }
 
 std::expected<int, std::string> Computer::start(const Context& ctx, std::uint32_t number,
-                                                const nodes::Command& command) {
+                                                const kernel::Command& command) {
   const bool is_first = started_.insert(number).second;
   try {
     return at(ctx).start(command);
-  } catch (const nodes::CannotStart& error) {
+  } catch (const kernel::CannotStart& error) {
     std::string why = run_.secrets().masked(error.what());
     if (is_first) throw MachineCannotStart(why);
     return std::unexpected(std::move(why));
@@ -109,11 +109,11 @@ std::expected<int, std::string> Computer::start(const Context& ctx, std::uint32_
   }
 }
 
-nodes::MachineOutput Computer::go_on(Context& ctx) {
+kernel::MachineOutput Computer::go_on(Context& ctx) {
   at(ctx);
   before_running();
   // A failure of the host, such as a full temporary directory, is no violation.
-  nodes::MachineOutput output = starting_machine([&] { return machine_.go_on(); });
+  kernel::MachineOutput output = starting_machine([&] { return machine_.go_on(); });
   mask_events(output, run_.secrets());
   note_excuses();
   for (const std::string& name : output.missing_features)
@@ -124,13 +124,13 @@ nodes::MachineOutput Computer::go_on(Context& ctx) {
   return output;
 }
 
-nodes::MachineOutput Computer::wake(Context& ctx, const MachineWake& timer) {
+kernel::MachineOutput Computer::wake(Context& ctx, const MachineWake& timer) {
   timers_.erase(timer.at);
   return go_on(ctx);
 }
 
-nodes::MachineOutput Computer::go_on_alone(Time monotonic) {
-  machine_.watch_streams([](const nodes::StreamData&) { return std::vector<nodes::MachineOutput::Event>(); });
+kernel::MachineOutput Computer::go_on_alone(Time monotonic) {
+  machine_.watch_streams([](const kernel::StreamData&) { return std::vector<kernel::MachineOutput::Event>(); });
   machine_.watch_syscalls({});
   machine_.watch_file_changes({});
   machine_.watch_stacks({});
@@ -150,7 +150,7 @@ void Computer::wake_at(Context& ctx, Time wanted) {
 }
 
 void Computer::report_file_changes(ProcessId self) {
-  machine_.watch_file_changes([this, self](const nodes::MachineOutput::Event& change) {
+  machine_.watch_file_changes([this, self](const kernel::MachineOutput::Event& change) {
     note_file_change(change.text);
     return run_.on_file_change && run_.on_file_change({run_.now(), self, trigger_event_of(change.kind).value(),
                                                        run_.secrets().masked(change.text)});
@@ -194,18 +194,18 @@ std::uint32_t Computer::flip_disk_bits(std::uint32_t count, Draws draws) {
 }
 
 ForkResult Computer::fork_run() {
-  const std::vector<nodes::Machine*> machines = machines_in_equipment(run_);
-  return machines.size() == run_.all().size() ? nodes::Machine::fork(machines) : Equipment::fork_run();
+  const std::vector<kernel::Machine*> machines = machines_in_equipment(run_);
+  return machines.size() == run_.all().size() ? kernel::Machine::fork(machines) : Equipment::fork_run();
 }
 
 std::uint64_t Computer::memory_bytes_of_run() const {
-  return nodes::Machine::memory_bytes(machines_in_equipment(run_));
+  return kernel::Machine::memory_bytes(machines_in_equipment(run_));
 }
 
 void Computer::add_facts(RunFacts& facts) const {
   if (const auto changed = machine_.changed_host_files(); !changed.empty())
-    throw tools::ProgramChanged("a file that " + name_ +
-                                " uses has changed while it ran, so there is no verdict: " + enumerate(changed));
+    throw ProgramChanged("a file that " + name_ +
+                         " uses has changed while it ran, so there is no verdict: " + enumerate(changed));
   for (const auto& [program, address] : machine_.killed_loops())
     facts.killed_loops.push_back({name_, program, address});
   facts.ends_at_preemption_point = facts.ends_at_preemption_point || machine_.is_at_preemption_point();

@@ -15,7 +15,7 @@ namespace faultline {
 /// There are two kinds: ComputerOfGroup, and the computer of a program for Maelstrom (node_on_machine.cpp).
 class Computer : public Equipment {
  public:
-  using MakeSetup = std::function<nodes::MachineSetup()>;
+  using MakeSetup = std::function<kernel::MachineSetup()>;
   /// The computer of this process. The first call makes it, and adds the seed and the time of a sync to the setup.
   /// Throws std::runtime_error if that fails, or if no simulator runs the step.
   template <class Kind> static Kind& of(Context& ctx, const MakeSetup& make_setup) {
@@ -28,25 +28,25 @@ class Computer : public Equipment {
   /// Null if the process has none.
   static Computer* find(const EquipmentOfRun&, ProcessId);
 
-  Computer(EquipmentOfRun&, nodes::MachineSetup);
+  Computer(EquipmentOfRun&, kernel::MachineSetup);
 
   /// The machine, whose clocks now show the time of this step. Call go_on() after an input.
-  nodes::Machine& at(const Context&);
+  kernel::Machine& at(const Context&);
   /// Lets the programs run, and sets the timer for the next call. Gaps become notes of the trace.
-  nodes::MachineOutput go_on(Context&);
+  kernel::MachineOutput go_on(Context&);
   /// The same for that timer.
-  nodes::MachineOutput wake(Context&, const MachineWake&);
+  kernel::MachineOutput wake(Context&, const MachineWake&);
   /// Lets the programs run after the end of the run, which learns nothing of it. Packets are not sent.
-  nodes::MachineOutput go_on_alone(Time monotonic);
+  kernel::MachineOutput go_on_alone(Time monotonic);
   /// Starts the command with this number in its group, and returns the number of Machine::start(). If it cannot start
   /// the first time, that is bad input, and this throws MachineCannotStart. Later it returns why it cannot.
-  std::expected<int, std::string> start(const Context&, std::uint32_t number, const nodes::Command&);
+  std::expected<int, std::string> start(const Context&, std::uint32_t number, const kernel::Command&);
   /// Must be called when the process starts or restarts, because its earlier timers never fire.
   void forget_timers() { timers_.clear(); }
 
   bool is_in_fast_mode() const;  ///< by Scenario::fast_from
-  nodes::Machine& machine() { return machine_; }
-  const nodes::Machine& machine() const { return machine_; }
+  kernel::Machine& machine() { return machine_; }
+  const kernel::Machine& machine() const { return machine_; }
   const std::string& name() const { return name_; }
 
   std::string lose_power(Time monotonic) override;
@@ -75,7 +75,7 @@ class Computer : public Equipment {
  private:
   static EquipmentOfRun& equipment_of(const Context&);
   static Computer* find_for(const Context&);
-  static nodes::MachineSetup completed(nodes::MachineSetup, const Context&);
+  static kernel::MachineSetup completed(kernel::MachineSetup, const Context&);
   static Computer& add(const Context&, std::unique_ptr<Computer>);
   /// Sets a timer whose handler calls wake().
   virtual void set_timer(Context&, Duration after, const MachineWake&) const = 0;
@@ -87,7 +87,7 @@ class Computer : public Equipment {
 
   EquipmentOfRun& run_;
   const std::string name_;
-  nodes::Machine machine_;
+  kernel::Machine machine_;
   std::set<Time> timers_;            // that have not fired
   std::set<std::uint32_t> started_;  // the commands that have ever started
   Duration wall_ahead_{};

@@ -15,8 +15,9 @@ namespace faultline {
 namespace {
 
 std::map<std::string, std::string> default_variables_of_machine(const std::string& name) {
-  return {
-      {"HOME", std::string(folder_of_machines)}, {"HOSTNAME", name}, {"PATH", std::string(nodes::default_search_path)}};
+  return {{"HOME", std::string(folder_of_machines)},
+          {"HOSTNAME", name},
+          {"PATH", std::string(kernel::default_search_path)}};
 }
 
 std::vector<std::string> assignments_of_variables(const std::map<std::string, std::string>& variables) {
@@ -47,8 +48,8 @@ void add_variables_of_suite(std::map<std::string, std::string>& variables, const
 std::map<std::string, std::string> environment_of(const PlacedMachine& machine, std::span<const PlacedMachine> all) {
   std::map<std::string, std::string> variables = default_variables_of_machine(machine.name);
   if (!machine.group->root.empty()) variables["PATH"] = search_path_in_root;
-  variables["ANTITHESIS_SDK_LOCAL_OUTPUT"] = nodes::path_of_sdk_output;
-  variables["ANTITHESIS_OUTPUT_DIR"] = nodes::sdk_output_directory;
+  variables["ANTITHESIS_SDK_LOCAL_OUTPUT"] = kernel::path_of_sdk_output;
+  variables["ANTITHESIS_OUTPUT_DIR"] = kernel::sdk_output_directory;
   for (const auto& [name, value] : machine.group->environment)
     variables[name] = fill_placeholders_on_machine(value, machine, all);
   for (const std::string& used : machine.group->used_alternatives)
@@ -88,7 +89,7 @@ std::vector<std::string> default_environment_of_machine(const std::string& name,
   return assignments_of_variables(default_variables_of_machine(name));
 }
 
-void set_timed_settings(nodes::MachineSetup& setup, const MachineGroup& group) {
+void set_timed_settings(kernel::MachineSetup& setup, const MachineGroup& group) {
   setup.stalls_one_in = group.stalls.one_in;
   setup.longest_stall = group.stalls.longest;
   setup.stalls_from = group.stalls.from;
@@ -97,11 +98,11 @@ void set_timed_settings(nodes::MachineSetup& setup, const MachineGroup& group) {
   setup.preempts_processes = group.stalls.between_processes;
 }
 
-nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
+kernel::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   const MachineGroup& group = group_of_process(scenario, p);
   const std::vector<PlacedMachine> all = placed_machines(scenario);
   const PlacedMachine& machine = all.at(index(p));
-  nodes::MachineSetup setup{.name = machine.name, .address = machine.address, .cpus = group.cpus};
+  kernel::MachineSetup setup{.name = machine.name, .address = machine.address, .cpus = group.cpus};
   for (const PlacedMachine& other : all) setup.hosts.push_back({other.name, other.address});
   for (const PlacedMachine& server : all)
     for (const std::string& pair : group.is_client ? server.group->ports : std::vector<std::string>())
@@ -130,7 +131,7 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   setup.disk_model = scenario.disk_model;
   apply_boot_variations(setup, scenario, p);
   for (const std::string& name : group.accepted_syscalls)
-    if (!std::ranges::contains(nodes::all_syscalls(), name, &nodes::Syscall::name))
+    if (!std::ranges::contains(kernel::all_syscalls(), name, &kernel::Syscall::name))
       throw std::runtime_error(R"("accept_unsupported" names ")" + name +
                                "\", which is no syscall; `faultline describe --page syscalls` lists them");
   setup.accepted_syscalls = group.accepted_syscalls;
@@ -146,10 +147,10 @@ nodes::MachineSetup setup_of_machine(const Scenario& scenario, ProcessId p) {
   return setup;
 }
 
-nodes::Command command_of_machine(const Scenario& scenario, ProcessId p, const MachineCommand& written) {
+kernel::Command command_of_machine(const Scenario& scenario, ProcessId p, const MachineCommand& written) {
   const std::vector<PlacedMachine> all = placed_machines(scenario);
   const PlacedMachine& machine = all.at(index(p));
-  nodes::Command command;
+  kernel::Command command;
   command.arguments = arguments_of(written, machine, all);
   if (machine.group->mpi) command.folder = here_on_machines;  // as under mpirun
   if (!machine.group->directory.empty())

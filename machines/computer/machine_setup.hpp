@@ -13,11 +13,11 @@ ProcessId process_at_address(std::uint32_t address);
 std::vector<std::string> default_environment_of_machine(const std::string& name, const HostFacts&);
 
 /// Sets the part of the setup that can change in a running machine (sim/engine/divergence.hpp).
-void set_timed_settings(nodes::MachineSetup&, const MachineGroup&);
+void set_timed_settings(kernel::MachineSetup&, const MachineGroup&);
 
 // These fill in the placeholders, and throw std::runtime_error if they cannot.
-nodes::MachineSetup setup_of_machine(const Scenario&, ProcessId);
-nodes::Command command_of_machine(const Scenario&, ProcessId, const MachineCommand&);
+kernel::MachineSetup setup_of_machine(const Scenario&, ProcessId);
+kernel::Command command_of_machine(const Scenario&, ProcessId, const MachineCommand&);
 
 /// The stdin of the machine's first command.
 std::string input_of_machine(const Scenario&, ProcessId);

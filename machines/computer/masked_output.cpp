@@ -2,7 +2,7 @@
 
 namespace faultline {
 
-void mask_events(nodes::MachineOutput& output, const SecretFilter& secrets) {
+void mask_events(kernel::MachineOutput& output, const SecretFilter& secrets) {
   if (secrets.empty()) return;
   for (auto& event : output.events) event.text = secrets.masked(event.text);
   for (std::string& gap : output.gaps) gap = secrets.masked(gap);
@@ -10,7 +10,7 @@ void mask_events(nodes::MachineOutput& output, const SecretFilter& secrets) {
   for (auto& transfer : output.transfers) transfer.bytes = secrets.starred(transfer.bytes);
 }
 
-nodes::MachineOutput::Text masked_line(nodes::MachineOutput::Text line, const SecretFilter& secrets) {
+kernel::MachineOutput::Text masked_line(kernel::MachineOutput::Text line, const SecretFilter& secrets) {
   if (!secrets.empty()) line.text = secrets.masked(line.text);
   return line;
 }

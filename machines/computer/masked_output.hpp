@@ -6,8 +6,8 @@
 namespace faultline {
 
 /// Masks all but the packets, which must arrive intact, and the lines, which "forbid" and "ready" must see as they are.
-void mask_events(nodes::MachineOutput&, const SecretFilter&);
+void mask_events(kernel::MachineOutput&, const SecretFilter&);
 
-nodes::MachineOutput::Text masked_line(nodes::MachineOutput::Text, const SecretFilter&);
+kernel::MachineOutput::Text masked_line(kernel::MachineOutput::Text, const SecretFilter&);
 
 }  // namespace faultline

@@ -33,7 +33,7 @@ bool can_precede_input(std::string_view before) {
 
 class VisiblePaths {
  public:
-  explicit VisiblePaths(nodes::MachineSetup& setup) : setup_(setup), host_(setup.snapshot) {}
+  explicit VisiblePaths(kernel::MachineSetup& setup) : setup_(setup), host_(setup.snapshot) {}
 
   /// Shows each package that the path passes through, also behind symbolic links.
   void add_package(const std::string& path) {
@@ -87,7 +87,7 @@ class VisiblePaths {
     if ((mode & S_IXUSR) != 0 || file.ends_with(".jar")) add_package(file);
   }
 
-  nodes::MachineSetup& setup_;
+  kernel::MachineSetup& setup_;
   HostView host_;
 };
 
@@ -100,11 +100,11 @@ std::vector<std::string> host_directories_in(const std::string& list) {
 
 }  // namespace
 
-void add_host_paths(nodes::MachineSetup& setup, const HostFacts& saved,
+void add_host_paths(kernel::MachineSetup& setup, const HostFacts& saved,
                     const std::vector<std::vector<std::string>>& commands,
                     const std::map<std::string, std::string>& environment) {
   const auto own_path = environment.find("PATH");
-  const bool inherits_path = own_path == environment.end() || own_path->second == nodes::default_search_path;
+  const bool inherits_path = own_path == environment.end() || own_path->second == kernel::default_search_path;
   const auto search_path =
       inherits_path ? split_search_path(default_path_of_machines(saved)) : host_directories_in(own_path->second);
   VisiblePaths visible(setup);

@@ -19,7 +19,7 @@ namespace faultline {
 /// A directory that an argument names stays hidden, and so do the neighbours of a named data file, because they may be
 /// the data of an earlier native run. A file directly in the working directory is always the machine's own.
 /// Placeholders must already be filled in.
-void add_host_paths(nodes::MachineSetup&, const HostFacts&, const std::vector<std::vector<std::string>>& commands,
+void add_host_paths(kernel::MachineSetup&, const HostFacts&, const std::vector<std::vector<std::string>>& commands,
                     const std::map<std::string, std::string>& environment);
 
 }  // namespace faultline

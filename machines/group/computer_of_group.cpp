@@ -26,7 +26,7 @@ std::map<std::string, std::vector<std::uint32_t>> dns_addresses(const Scenario& 
   return addresses;
 }
 
-nodes::MachineSetup with_dns_names(nodes::MachineSetup setup, const Scenario& scenario) {
+kernel::MachineSetup with_dns_names(kernel::MachineSetup setup, const Scenario& scenario) {
   setup.dns_names = dns_addresses(scenario, {});
   setup.may_move = has_move(scenario);
   return setup;
@@ -34,7 +34,7 @@ nodes::MachineSetup with_dns_names(nodes::MachineSetup setup, const Scenario& sc
 
 }  // namespace
 
-ComputerOfGroup::ComputerOfGroup(EquipmentOfRun& run, const nodes::MachineSetup& setup)
+ComputerOfGroup::ComputerOfGroup(EquipmentOfRun& run, const kernel::MachineSetup& setup)
     : Computer(run, with_dns_names(setup, run.scenario())),
       group_(group_of_process(run.scenario(), process_at_address(setup.address))),
       process_(process_at_address(setup.address)),
@@ -128,13 +128,13 @@ bool ComputerOfGroup::wipe_disk() {
 
 void ComputerOfGroup::set_condition(const ProcessCondition& condition) {
   Computer::set_condition(condition);
-  machine().amend([&](nodes::MachineSetup& setup) { setup.refuses_connections = condition.refuses_connections; });
+  machine().amend([&](kernel::MachineSetup& setup) { setup.refuses_connections = condition.refuses_connections; });
   changed_names_ = condition.host_names;
   update_addresses();
 }
 
 void ComputerOfGroup::update_addresses() {
-  machine().amend([&](nodes::MachineSetup& setup) {
+  machine().amend([&](kernel::MachineSetup& setup) {
     setup.moved_hosts = moved_hosts_;
     setup.address = setup.present_address(address_of_process(process_));
     setup.dns_names = dns_addresses(run().scenario(), changed_names_);
@@ -167,7 +167,7 @@ void ComputerOfGroup::note_file_change(const std::string& path) {
 }
 
 std::uint64_t ComputerOfGroup::disturb(Context& ctx, const Fault& fault, std::size_t line, bool begins) {
-  nodes::Machine& own = at(ctx);
+  kernel::Machine& own = at(ctx);
   wake_at(ctx, monotonic_time_of(ctx));
   if (!begins) {
     calls_->end_fault(line);
@@ -242,7 +242,7 @@ bool ComputerOfGroup::can_amend(const Scenario& other) const {
 }
 
 void ComputerOfGroup::amend() {
-  machine().amend([this](nodes::MachineSetup& setup) { set_timed_settings(setup, group_); });
+  machine().amend([this](kernel::MachineSetup& setup) { set_timed_settings(setup, group_); });
   workload.reset();
 }
 

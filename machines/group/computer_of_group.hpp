@@ -17,7 +17,7 @@ struct WorkloadPlan;
 
 class ComputerOfGroup final : public Computer {
  public:
-  ComputerOfGroup(EquipmentOfRun&, const nodes::MachineSetup&);
+  ComputerOfGroup(EquipmentOfRun&, const kernel::MachineSetup&);
   /// Null if the process has none.
   static ComputerOfGroup* find(const EquipmentOfRun&, ProcessId);
 
@@ -98,7 +98,7 @@ class ComputerOfGroup final : public Computer {
   void note_failed_disk(const std::string& fault);
   bool can_affect_verdict() const override;
   bool uses(const ComputerOfGroup&) const;
-  bool has_port_moved(const nodes::OpenPort&) const;
+  bool has_port_moved(const kernel::OpenPort&) const;
   void add_closed_ports(RunFacts&) const;
   void end_span(bool was_stopped);
   bool see_syscall(SyscallEvent&);

@@ -29,7 +29,7 @@ void declare_history(Context& ctx, std::vector<std::string> servers, std::vector
 }
 
 void report_history_line(Context& ctx, std::string_view line, std::int32_t command, OperationContact contact) {
-  line = nodes::without_blanks_around(line);
+  line = without_blanks_around(line);
   std::string note(line);
   if (command != 0 && note.ends_with('}'))
     note.insert(note.size() - 1, fmt::format(R"(, "{}": {})", command_field_of_note, command));

@@ -7,28 +7,28 @@
 namespace faultline {
 namespace {
 
-void send_packet_as_message(Context& ctx, nodes::Packet packet) {
+void send_packet_as_message(Context& ctx, Packet packet) {
   const ProcessId to = process_at_address(packet.to);
   const auto send_as = [&]<class Message>(Message message) {
     message.packet = std::move(packet);
     ctx.send(to, message);
   };
   switch (packet.kind) {
-    case nodes::Packet::Kind::Syn:
+    case Packet::Kind::Syn:
       return send_as(IpPacket::Syn{});
-    case nodes::Packet::Kind::SynAck:
+    case Packet::Kind::SynAck:
       return send_as(IpPacket::SynAck{});
-    case nodes::Packet::Kind::Data:
+    case Packet::Kind::Data:
       return send_as(IpPacket::Data{});
-    case nodes::Packet::Kind::Ack:
+    case Packet::Kind::Ack:
       return send_as(IpPacket::Ack{});
-    case nodes::Packet::Kind::Fin:
+    case Packet::Kind::Fin:
       return send_as(IpPacket::Fin{});
-    case nodes::Packet::Kind::Reset:
+    case Packet::Kind::Reset:
       return send_as(IpPacket::Reset{});
-    case nodes::Packet::Kind::Datagram:
+    case Packet::Kind::Datagram:
       return send_as(IpPacket::Datagram{});
-    case nodes::Packet::Kind::Unreachable:
+    case Packet::Kind::Unreachable:
       return send_as(IpPacket::Unreachable{});
   }
 }
@@ -49,7 +49,7 @@ void PacketSender::count(Context& ctx, ComputerOfGroup& computer, ProcessId to) 
   computer.destinations.insert(to);
 }
 
-void PacketSender::send(Context& ctx, ComputerOfGroup& computer, nodes::Packet packet) {
+void PacketSender::send(Context& ctx, ComputerOfGroup& computer, Packet packet) {
   count(ctx, computer, process_at_address(packet.to));
   send_packet_as_message(ctx, std::move(packet));
 }

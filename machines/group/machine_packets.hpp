@@ -8,7 +8,7 @@ struct PacketSender {
   std::uint64_t packets = 0;  ///< sent in the second that began at `counted_since`
   Time counted_since{};
 
-  void send(Context&, ComputerOfGroup&, nodes::Packet);
+  void send(Context&, ComputerOfGroup&, Packet);
   /// For a message that the caller sends itself.
   void count(Context&, ComputerOfGroup&, ProcessId to);
 };

@@ -8,19 +8,19 @@
 
 namespace faultline {
 
-void ServedPorts::change(std::set<nodes::OpenPort> ports, Time now, std::uint64_t faults) {
-  const std::set<nodes::OpenPort> before = std::exchange(open_, std::move(ports));
-  const auto has_met_fault = [&](const nodes::OpenPort& port) { return all_.at(port).faults < faults; };
+void ServedPorts::change(std::set<kernel::OpenPort> ports, Time now, std::uint64_t faults) {
+  const std::set<kernel::OpenPort> before = std::exchange(open_, std::move(ports));
+  const auto has_met_fault = [&](const kernel::OpenPort& port) { return all_.at(port).faults < faults; };
   const bool is_late = std::ranges::any_of(before, has_met_fault) ||
                        std::ranges::any_of(all_, [](const auto& port) { return port.second.is_required; });
-  for (const nodes::OpenPort& port : before) {
+  for (const kernel::OpenPort& port : before) {
     if (open_.contains(port)) continue;
     History& history = all_.at(port);
     history.is_required = history.is_required || has_met_fault(port);
     history.queued_since.reset();
     history.since = now;
   }
-  for (const nodes::OpenPort& port : open_) {
+  for (const kernel::OpenPort& port : open_) {
     if (before.contains(port)) continue;
     History& history = all_.try_emplace(port, History{.is_late = is_late}).first->second;
     history.since = now;
@@ -28,7 +28,7 @@ void ServedPorts::change(std::set<nodes::OpenPort> ports, Time now, std::uint64_
   }
 }
 
-void ServedPorts::see_load(const nodes::OpenPort& port, const nodes::ListenerLoad& load, Time now) {
+void ServedPorts::see_load(const kernel::OpenPort& port, const kernel::ListenerLoad& load, Time now) {
   History& history = all_.at(port);
   history.has_accepted = history.has_accepted || load.accepted > 0;
   if (std::exchange(history.accepted, load.accepted) != load.accepted || !load.has_queue) history.queued_since.reset();
@@ -41,8 +41,8 @@ bool ComputerOfGroup::must_stay_up() const {
 
 void ComputerOfGroup::watch_ports() {
   if (!must_stay_up() || has_finished) return;
-  std::set<nodes::OpenPort> open = machine().open_ports();
-  for (const nodes::OpenPort& port : ports.open())
+  std::set<kernel::OpenPort> open = machine().open_ports();
+  for (const kernel::OpenPort& port : ports.open())
     if (!port.is_udp && open.contains(port)) ports.see_load(port, machine().load_of_tcp_port(port.number), run().now());
   if (open == ports.open()) return;
   const auto has_finals = [](const MachineGroup& group) { return !group.final_commands.empty(); };
@@ -53,7 +53,7 @@ void ComputerOfGroup::watch_ports() {
 }
 
 /// Some servers, such as ZooKeeper, open a port only while they lead.
-bool ComputerOfGroup::has_port_moved(const nodes::OpenPort& port) const {
+bool ComputerOfGroup::has_port_moved(const kernel::OpenPort& port) const {
   bool is_late = false, is_open = false;
   for (const auto& [p, _] : run().all()) {
     const ServedPorts& other = find(run(), p)->ports;

@@ -23,16 +23,16 @@ class ServedPorts {
     std::optional<Time> queued_since{};  ///< connections have waited since then, and none was accepted
   };
 
-  const std::set<nodes::OpenPort>& open() const { return open_; }
-  const std::map<nodes::OpenPort, History>& all() const { return all_; }
+  const std::set<kernel::OpenPort>& open() const { return open_; }
+  const std::map<kernel::OpenPort, History>& all() const { return all_; }
   /// Replaces open(). `faults` have begun so far.
-  void change(std::set<nodes::OpenPort>, Time now, std::uint64_t faults);
+  void change(std::set<kernel::OpenPort>, Time now, std::uint64_t faults);
   /// For a port of open().
-  void see_load(const nodes::OpenPort&, const nodes::ListenerLoad&, Time now);
+  void see_load(const kernel::OpenPort&, const kernel::ListenerLoad&, Time now);
 
  private:
-  std::set<nodes::OpenPort> open_;
-  std::map<nodes::OpenPort, History> all_;
+  std::set<kernel::OpenPort> open_;
+  std::map<kernel::OpenPort, History> all_;
 };
 
 }  // namespace faultline

@@ -12,7 +12,7 @@
 #include "sim/core/hash.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 using HashesByPath = std::map<std::string, std::string>;
@@ -108,4 +108,4 @@ ChangedInputs changed_inputs(const HostFacts& saved, const Scenario& scenario, c
   return changed;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -9,7 +9,7 @@
 #include "sim/engine/facts.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// The value of HostFacts::configuration: a hash of the machines or the protocol, without their location, stalls and
 /// requests.
@@ -19,4 +19,4 @@ std::string hash_of_configuration(const Scenario&);
 /// two runs read is no change, because a failing run and a passing run execute different code.
 ChangedInputs changed_inputs(const HostFacts& saved, const Scenario&, const RunFacts&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

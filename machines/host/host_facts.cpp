@@ -15,7 +15,7 @@
 #include "sim/scenario/machines/secret_filter.hpp"
 #include "sim/scenario/machines/shell_variables.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// The value of the first line of /proc/cpuinfo with this key, or "".
@@ -28,7 +28,7 @@ std::string value_in_cpuinfo(std::string_view key) {
 }
 
 std::string processor_of_machines() {
-  return nodes::Machine::has_fixed_cpu() ? "Faultline's fixed CPU profile" : value_in_cpuinfo("model name");
+  return kernel::Machine::has_fixed_cpu() ? "Faultline's fixed CPU profile" : value_in_cpuinfo("model name");
 }
 
 /// Only instruction sets count, because libraries choose their code by them. Most other flags describe the kernel.
@@ -119,7 +119,7 @@ void mask_quoted_secrets(Scenario& scenario) {
 HostFacts host_facts_of(const RunFacts& run) {
   if (run.host_files.empty()) return {};
   HostFacts facts{.processor = processor_of_machines()};
-  if (!nodes::Machine::has_fixed_cpu()) facts.features = features_of_processor();
+  if (!kernel::Machine::has_fixed_cpu()) facts.features = features_of_processor();
   for (const std::string& path : run.host_files)
     if (auto hash = hash_of_host_file(path)) facts.files.emplace(path, *std::move(hash));
   return facts;
@@ -169,4 +169,4 @@ std::vector<std::string> sentences_of(const HostChanges& changes) {
   return sentences;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -6,7 +6,7 @@
 #include "sim/engine/facts.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// The processor of this computer, and a hash of each of RunFacts::host_files. Empty if the run has read no such file.
 HostFacts host_facts_of(const RunFacts&);
@@ -36,4 +36,4 @@ HostChanges changes_since(const HostFacts& saved);
 /// A sentence for each kind of change, such as "changed: /usr/bin/etcd". Long lists are cut.
 std::vector<std::string> sentences_of(const HostChanges&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

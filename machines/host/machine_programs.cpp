@@ -12,7 +12,7 @@
 #include "sim/scenario/machines/project_paths.hpp"
 #include "sim/scenario/machines/shell_path.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 bool is_file_of_host(const std::string& path) {
@@ -21,13 +21,13 @@ bool is_file_of_host(const std::string& path) {
 }
 
 /// Returns the host file behind a machine's path. Prepared files do not count.
-std::string host_file_behind(const std::string& path, const nodes::MachineSetup& setup) {
+std::string host_file_behind(const std::string& path, const kernel::MachineSetup& setup) {
   const std::string on_host = host_path_of(path, setup.here);
   const HostView view(on_host == path && setup.root != "/" ? setup.snapshot + setup.root : setup.snapshot);
   return view.snapshot().empty() ? on_host : view.real_path(view.resolve(on_host));
 }
 
-std::string program_of_command(const nodes::Command& command, const nodes::MachineSetup& setup) {
+std::string program_of_command(const kernel::Command& command, const kernel::MachineSetup& setup) {
   constexpr std::string_view variable = "PATH=";
   const std::string& name = command.arguments.front();
   if (name.find('/') != name.npos) return host_file_behind(name, setup);
@@ -41,9 +41,9 @@ std::string program_of_command(const nodes::Command& command, const nodes::Machi
 }
 
 void add_files_of_machine(const Scenario& scenario, const PlacedMachine& machine, std::set<std::string>& files) {
-  const nodes::MachineSetup setup = setup_of_machine(scenario, machine.process);
+  const kernel::MachineSetup setup = setup_of_machine(scenario, machine.process);
   for (const MachineCommand& written : all_commands_of(*machine.group)) {
-    const nodes::Command command = command_of_machine(scenario, machine.process, written);
+    const kernel::Command command = command_of_machine(scenario, machine.process, written);
     files.insert(program_of_command(command, setup));
     for (const std::string& word : command.arguments)
       if (!setup.here.empty() && is_at_or_below(host_path_of(word, setup.here), setup.here))
@@ -80,9 +80,9 @@ std::vector<std::string> files_of_machine_programs(const Scenario& scenario) {
 LeftoversOfMachines::~LeftoversOfMachines() {
   orphans_.reset();
   try {
-    const nodes::Machine removes_them_at_its_start({.name = "machine", .address = first_address_of_machines});
+    const kernel::Machine removes_them_at_its_start({.name = "machine", .address = first_address_of_machines});
   } catch (const std::runtime_error&) {  // NOLINT(bugprone-empty-catch): if no machine can exist, none has left files
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -7,7 +7,7 @@
 #include "faults/snapshots/orphans.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Has it machines, or a native program for Maelstrom?
 bool has_real_programs(const Scenario&);
@@ -29,4 +29,4 @@ struct LeftoversOfMachines {
   std::optional<snapshots::OrphanReaper> orphans_{std::in_place};
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

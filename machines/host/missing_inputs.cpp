@@ -14,7 +14,7 @@
 #include "sim/scenario/machines/shell_path.hpp"
 #include "sim/scenario/machines/shell_variables.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::string as_key_of_pointer(const std::string& key) {
@@ -228,4 +228,4 @@ std::vector<Problem> find_missing_machine_inputs(const Loaded& loaded) {
   return problems;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

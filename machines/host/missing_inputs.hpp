@@ -2,9 +2,9 @@
 #pragma once
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Finds the programs, prepared files and variables that the machines need and that are missing.
 std::vector<Problem> find_missing_machine_inputs(const Loaded&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -17,7 +17,7 @@
 #include "sim/scenario/machines/machines.hpp"
 #include "sim/scenario/machines/shell_path.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// Without links. Empty if there is none.
@@ -104,4 +104,4 @@ void warn_of_other_digest(const Scenario& scenario, std::uint64_t digest, const 
            console);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

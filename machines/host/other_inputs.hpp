@@ -4,7 +4,7 @@
 #include "sim/engine/facts.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Before the run: the PATH of this shell leads to another program than the saved PATH, which the run takes.
 void warn_of_shadowed_programs(const Scenario&, const Console&);
@@ -21,4 +21,4 @@ std::string setting_for_shell_path(const HostFacts& saved);
 /// Warns if the run has read a TLS certificate that begins after the date of the machines.
 void warn_of_future_certificate(const Scenario&, const RunFacts&, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

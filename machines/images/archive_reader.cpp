@@ -7,7 +7,7 @@
 
 #include "machines/pack/libarchive.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 void ExpansionLimit::add_output(std::uint64_t bytes) {
   // Layers of programs expand about threefold, and small ones with a preallocated database far more.
@@ -77,4 +77,4 @@ void ArchiveReader::save(const std::string& path) {
   require(std::fflush(out.get()) == 0);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -11,7 +11,7 @@
 
 struct archive;
 
-namespace faultline::tools {
+namespace faultline {
 
 /// The fault of the cache and not of the image, so it is no std::runtime_error.
 class ImageWriteError : public std::exception {
@@ -65,4 +65,4 @@ class ArchiveReader {
   ExpansionLimit expansion_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

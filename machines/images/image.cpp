@@ -19,7 +19,7 @@
 #include "machines/images/sha256.hpp"
 #include "nodes/wasm/wasmtime.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 using ImagePath = std::filesystem::path;
@@ -214,4 +214,4 @@ std::expected<Image, std::string> obtain_image(const std::string& reference, con
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -10,7 +10,7 @@
 
 #include "sim/core/types.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct Image {
   std::string root{};  ///< an absolute path in the cache
@@ -33,4 +33,4 @@ std::expected<Image, std::string> obtain_image(const std::string& reference, con
 /// means root. Returns nothing if a name is unknown.
 std::optional<std::string> resolve_user(const std::string& root, const std::string& user);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -14,7 +14,7 @@
 #include "machines/images/archive_reader.hpp"
 #include "machines/images/sha256.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 constexpr std::string_view whiteout_prefix = ".wh.", opaque_whiteout = ".wh..wh..opq";
@@ -173,4 +173,4 @@ void apply_image_layers(const ImageSource& source, const ImageManifest& manifest
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

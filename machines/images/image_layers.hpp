@@ -6,10 +6,10 @@
 #pragma once
 #include "machines/images/image_manifest.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Creates `root`, and leaves temporary files in `scratch`. Throws std::runtime_error.
 void apply_image_layers(const ImageSource&, const ImageManifest&, const std::filesystem::path& root,
                         const std::filesystem::path& scratch);
 
-}  // namespace faultline::tools
+}  // namespace faultline

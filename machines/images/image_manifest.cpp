@@ -8,7 +8,7 @@
 
 #include "machines/images/sha256.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 using ImageJson = nlohmann::json;
@@ -177,4 +177,4 @@ Image read_image_configuration(const std::string& configuration) {
   return image;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

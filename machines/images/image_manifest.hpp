@@ -7,7 +7,7 @@
 #include "machines/images/image.hpp"
 #include "machines/images/image_source.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct ImageManifest {
   struct Layer {
@@ -27,4 +27,4 @@ ImageManifest select_image(const ImageSource&, const std::string& reference);
 /// Fills in all fields but `root`.
 Image read_image_configuration(const std::string& configuration);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -9,7 +9,7 @@
 #include "machines/images/archive_reader.hpp"
 #include "machines/images/sha256.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 constexpr std::int64_t largest_image_document = 4 << 20;  // the limit of registries for a manifest
@@ -80,4 +80,4 @@ std::filesystem::path ImageSource::file(const std::string& name, const std::file
   throw std::runtime_error("it is missing");
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-namespace faultline::tools {
+namespace faultline {
 
 class ImageSource {
  public:
@@ -29,4 +29,4 @@ class ImageSource {
 
 std::string read_image_file(const std::filesystem::path&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -6,7 +6,7 @@
 #include "machines/images/image.hpp"
 #include "sim/scenario/machines/host_view.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 bool is_numeric_account(const std::string& text) {
@@ -51,4 +51,4 @@ std::optional<std::string> resolve_user(const std::string& root, const std::stri
   return named_group ? std::optional(account->id + ":" + named_group->id) : std::nullopt;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

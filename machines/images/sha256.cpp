@@ -5,7 +5,7 @@
 #include <array>
 #include <utility>
 
-namespace faultline::tools {
+namespace faultline {
 
 constexpr std::size_t sha256_digits = 64;
 
@@ -28,4 +28,4 @@ bool is_sha256(std::string_view text) {
   return text.size() == sha256_digits && text.find_first_not_of("0123456789abcdef") == std::string_view::npos;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

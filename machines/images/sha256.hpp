@@ -4,11 +4,11 @@
 #include <string>
 #include <string_view>
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Hashes what `read` returns, up to its first empty result.
 std::string sha256_of_stream(const std::function<std::string()>& read);
 std::string sha256_of(std::string_view bytes);
 bool is_sha256(std::string_view text);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -21,14 +21,14 @@ static bool implements_mpi(const std::string& path) {
   return magic == "\177ELF" && (std::ostringstream() << file.rdbuf()).view().contains("PMPI_Init");
 }
 
-void add_libmpi(nodes::MachineSetup& setup) {
+void add_libmpi(kernel::MachineSetup& setup) {
   const std::string library = directory_of_libmpi + std::string("/libmpi.so.40");
   setup.has_channel = true;
   setup.files.push_back({library, {}, std::string(libmpi_image())});
   for (const char* name : {"libmpi.so", "libmpi.so.40", "libmpi.so.40.*"}) setup.substitutes[name] = library;
 }
 
-void excuse_other_mpi(const std::string& rank, const nodes::Machine& machine, RunFacts& facts) {
+void excuse_other_mpi(const std::string& rank, const kernel::Machine& machine, RunFacts& facts) {
   const std::vector<std::string> files = machine.host_files();
   const auto other = std::ranges::find_if(files, implements_mpi);
   if (other == files.end()) return;

@@ -8,7 +8,7 @@
 #include <stdexcept>
 #include <string>
 
-namespace faultline::tools {
+namespace faultline {
 
 inline void* libarchive_symbol(const char* name) {
   void* const library = dlopen("libarchive.so.13", RTLD_NOW | RTLD_LOCAL);
@@ -17,4 +17,4 @@ inline void* libarchive_symbol(const char* name) {
 }
 #define LIBARCHIVE(function) reinterpret_cast<decltype(&(function))>(libarchive_symbol(#function))
 
-}  // namespace faultline::tools
+}  // namespace faultline

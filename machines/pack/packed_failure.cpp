@@ -25,7 +25,7 @@
 #include "sim/scenario/machines/shell_path.hpp"
 #include "sim/scenario/machines/shell_variables.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 constexpr const char* packed_snapshot_name = "files";
@@ -270,4 +270,4 @@ PackedContents pack_failure(Loaded loaded, const PackRequests& requests, const s
   return contents;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -9,7 +9,7 @@
 #include "machines/pack/tar_archive.hpp"
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 inline constexpr std::string_view packed_scenario_name = "scenario.json";
 
@@ -32,4 +32,4 @@ struct PackRequests {
 /// Only then writes the archive to `out`. Throws std::runtime_error with a message for users.
 PackedContents pack_failure(Loaded, const PackRequests&, const std::atomic<bool>& stop, std::ostream& out);
 
-}  // namespace faultline::tools
+}  // namespace faultline

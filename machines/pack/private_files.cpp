@@ -13,7 +13,7 @@
 #include "sim/scenario/machines/project_paths.hpp"
 #include "sim/scenario/machines/secret_filter.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::string canonical_or_empty(const std::filesystem::path& path) {
@@ -42,10 +42,10 @@ class PrivateFiles {
       home_ = canonical_or_empty(home);
     projects_.insert(project_around(canonical_or_empty(project_directory_of(scenario)), home_));
     for (const PlacedMachine& machine : placed_machines(scenario)) {
-      const nodes::MachineSetup setup = setup_of_machine(scenario, machine.process);
+      const kernel::MachineSetup setup = setup_of_machine(scenario, machine.process);
       projects_.insert(project_around(canonical_or_empty(setup.here), home_));
       if (setup.root != "/") roots_.insert(canonical_or_empty(setup.root));
-      for (const nodes::MachineSetup::File& file : setup.files)
+      for (const kernel::MachineSetup::File& file : setup.files)
         if (is_at_or_below(file.path, "/run/secrets")) mounted_secrets_.insert(canonical_or_empty(file.from));
     }
     projects_.erase(home_);
@@ -106,4 +106,4 @@ std::vector<std::string> find_private_files(const Scenario& scenario, const RunF
   return files;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

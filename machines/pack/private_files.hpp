@@ -6,11 +6,11 @@
 #include "sim/engine/facts.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Returns, in order: hidden files, the secrets of a Compose file, the project's files that contain a masked value, and
 /// files of the home directory outside the project. Programs and their libraries count only if their own name is
 /// hidden.
 std::vector<std::string> find_private_files(const Scenario&, const RunFacts&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

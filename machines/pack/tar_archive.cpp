@@ -15,7 +15,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/hash.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 constexpr const char* checksum_member = "checksum";
@@ -207,4 +207,4 @@ void extract_tar_archive(const std::string& file, const std::string& target, con
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -9,7 +9,7 @@
 
 #include "sim/scenario/machines/host_view.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct TarMember {
   HostEntry entry{};
@@ -25,4 +25,4 @@ void write_tar_archive(const std::string& file, const std::map<std::string, TarM
 /// outside the target, whatever paths and links the archive contains.
 void extract_tar_archive(const std::string& file, const std::string& target, const std::atomic<bool>& stop);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -10,7 +10,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 /// Such as "312 on db0 and 4711 on db1". Built-in clients run no program, so they are left out.
@@ -81,4 +81,4 @@ void add_ext4_comparison(const Run& run, Timeline& timeline) {
   if (comparison) timeline.push_back(*comparison);
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

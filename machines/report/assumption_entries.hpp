@@ -2,7 +2,7 @@
 #pragma once
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 /// Adds the values that the seed chose for the key "randomize".
 void add_boot_variations(const Run&, Timeline&);
@@ -14,4 +14,4 @@ std::multimap<std::size_t, const DiskLoss*> losses_before(const Focus&, const Ru
 /// contain the client operations.
 void add_ext4_comparison(const Run&, Timeline&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

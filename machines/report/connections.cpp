@@ -3,24 +3,24 @@
 #include <algorithm>
 #include <map>
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 class ConnectionFinder {
  public:
-  explicit ConnectionFinder(const RunLog& log) : log_(log) {}
+  explicit ConnectionFinder(const explain::RunLog& log) : log_(log) {}
 
   std::vector<MachineConnection> find() {
     std::map<std::size_t, std::size_t> by_send;
-    for (const RunLog::SentPacket& sent : log_.packets)
+    for (const explain::RunLog::SentPacket& sent : log_.packets)
       if (const Known* known = add(sent)) by_send.emplace_hint(by_send.end(), sent.event, known->number);
-    for (const RunLog::Event& e : log_.events)
+    for (const explain::RunLog::Event& e : log_.events)
       if (e.kind == Kind::Drop && by_send.contains(e.cause)) ++all_[by_send.at(e.cause)].lost;
     return std::move(all_);
   }
 
  private:
-  using PacketKind = nodes::Packet::Kind;
+  using PacketKind = Packet::Kind;
   using State = MachineConnection::State;
   using End = std::pair<ProcessId, std::uint16_t>;
   struct Known {
@@ -30,8 +30,8 @@ class ConnectionFinder {
   };
 
   /// Returns the connection of the packet, if it has one.
-  const Known* add(const RunLog::SentPacket& sent) {
-    const RunLog::Event& e = log_.events[sent.event];
+  const Known* add(const explain::RunLog::SentPacket& sent) {
+    const explain::RunLog::Event& e = log_.events[sent.event];
     const End from{e.process, sent.from_port}, to{e.peer, sent.to_port};
     const bool is_udp = sent.kind == PacketKind::Datagram || sent.kind == PacketKind::Unreachable;
     const std::tuple<bool, End, End> key{is_udp, std::min(from, to), std::max(from, to)};
@@ -65,12 +65,12 @@ class ConnectionFinder {
     return &known;
   }
 
-  bool repeats_syn(const RunLog::SentPacket& syn, const Known& known) const {
+  bool repeats_syn(const explain::RunLog::SentPacket& syn, const Known& known) const {
     const State state = all_[known.number].state;
     return syn.sequence == known.syn && (state == State::Unanswered || state == State::Open || state == State::Refused);
   }
 
-  static std::uint64_t count_new_bytes(const RunLog::SentPacket& sent, std::optional<std::uint64_t>& next) {
+  static std::uint64_t count_new_bytes(const explain::RunLog::SentPacket& sent, std::optional<std::uint64_t>& next) {
     if (sent.size == 0) return 0;
     const std::uint64_t before = next.value_or(sent.sequence);
     next = std::max(before, sent.sequence + sent.size);
@@ -91,13 +91,13 @@ class ConnectionFinder {
     return {};
   }
 
-  const RunLog& log_;
+  const explain::RunLog& log_;
   std::map<std::tuple<bool, End, End>, Known> known_;  // the newest connection between two ends
   std::vector<MachineConnection> all_;
 };
 
 }  // namespace
 
-std::vector<MachineConnection> connections_of(const RunLog& log) { return ConnectionFinder(log).find(); }
+std::vector<MachineConnection> connections_of(const explain::RunLog& log) { return ConnectionFinder(log).find(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -6,7 +6,7 @@
 
 #include "explain/timeline/run_log.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// A connection of TCP, or all datagrams between two ports. The client is the machine that sent first.
 struct MachineConnection {
@@ -23,6 +23,6 @@ struct MachineConnection {
 };
 
 /// In the order of their first packets. A packet changes the state when it is sent, even if it is lost.
-std::vector<MachineConnection> connections_of(const RunLog&);
+std::vector<MachineConnection> connections_of(const explain::RunLog&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -14,7 +14,7 @@
 #include "sim/fault/call_pattern.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 using namespace std::chrono_literals;
 
@@ -288,4 +288,4 @@ Timeline list_machine_steps(const Run& run) {
   return steps;
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

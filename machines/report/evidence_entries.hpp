@@ -2,7 +2,7 @@
 #pragma once
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 /// Call this last, because it refers to the faults, stalls and operations in the timeline.
 void add_evidence(const Run&, Timeline&);
@@ -10,4 +10,4 @@ void add_evidence(const Run&, Timeline&);
 /// All calls, log lines and stalls. Repetitions of an earlier kind of log line have no weight.
 Timeline list_machine_steps(const Run&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -37,8 +37,7 @@ std::optional<std::string> export_history(const Trace& trace, std::ostream& out)
   const auto read = events.read(*model, "");
   if (const auto* wrong = std::get_if<UnreadableEvent>(&read))
     return "the event of " + wrong->machine + " at " + time_text(wrong->at) + " cannot be read, because " + wrong->why;
-  out << tools::with_checksum(write_history(std::get<HistoryOfRun>(read).history, history::Format::Jsonl),
-                              tools::Writes::History);
+  out << with_checksum(write_history(std::get<HistoryOfRun>(read).history, history::Format::Jsonl), Writes::History);
   return std::nullopt;
 }
 

@@ -36,7 +36,7 @@ std::string with_ip_checksum(std::string bytes, std::size_t offset, const std::s
   return bytes.replace(offset, 2, rpc::big_endian_bytes(all_ones - sum, 2));
 }
 
-std::string ip_packet(const nodes::Packet& packet, IpProtocol protocol, std::string payload) {
+std::string ip_packet(const Packet& packet, IpProtocol protocol, std::string payload) {
   constexpr std::uint64_t version_and_length = 0x45, dont_fragment = 0x4000, time_to_live = 64;
   const auto number = static_cast<std::uint64_t>(protocol);
   const std::string addresses = header_bytes({{packet.from, 4}, {packet.to, 4}});
@@ -49,7 +49,7 @@ std::string ip_packet(const nodes::Packet& packet, IpProtocol protocol, std::str
 }
 
 /// It has no checksum, which IPv4 allows.
-std::string udp_packet(const nodes::Packet& packet) {
+std::string udp_packet(const Packet& packet) {
   const std::string data = packet.bytes.substr(0, longest_ip_packet - ip_header_size - udp_header_size);
   const std::string header =
       header_bytes({{packet.from_port, 2}, {packet.to_port, 2}, {udp_header_size + data.size(), 2}, {0, 2}});
@@ -57,14 +57,13 @@ std::string udp_packet(const nodes::Packet& packet) {
 }
 
 /// ICMP's "port unreachable" quotes the headers of the datagram that caused it.
-std::string port_unreachable_packet(const nodes::Packet& packet) {
-  const nodes::Packet cause{
-      .from = packet.to, .to = packet.from, .from_port = packet.to_port, .to_port = packet.from_port};
+std::string port_unreachable_packet(const Packet& packet) {
+  const Packet cause{.from = packet.to, .to = packet.from, .from_port = packet.to_port, .to_port = packet.from_port};
   return ip_packet(packet, IpProtocol::Icmp, header_bytes({{3, 1}, {3, 1}, {0, 6}}) + udp_packet(cause));
 }
 
-std::uint64_t tcp_flags(nodes::Packet::Kind kind) {
-  using enum nodes::Packet::Kind;
+std::uint64_t tcp_flags(Packet::Kind kind) {
+  using enum Packet::Kind;
   constexpr std::uint64_t fin = 1, syn = 2, reset = 4, push = 8, ack = 16;
   if (kind == Syn) return syn;
   if (kind == SynAck) return syn | ack;
@@ -73,9 +72,9 @@ std::uint64_t tcp_flags(nodes::Packet::Kind kind) {
   return kind == Reset ? reset | ack : ack;
 }
 
-std::string tcp_packet(const nodes::Packet& packet, std::size_t offset, std::string_view data) {
+std::string tcp_packet(const Packet& packet, std::size_t offset, std::string_view data) {
   constexpr std::uint64_t window_scale = 7, largest_window = 0xffff;  // Linux's usual scale, which reaches 8 MiB
-  const bool is_syn = packet.kind == nodes::Packet::Kind::Syn || packet.kind == nodes::Packet::Kind::SynAck;
+  const bool is_syn = packet.kind == Packet::Kind::Syn || packet.kind == Packet::Kind::SynAck;
   const std::string options = is_syn ? header_bytes({{1, 1}, {3, 1}, {3, 1}, {window_scale, 1}}) : "";
   const std::uint64_t unit = is_syn ? 1 : 1 << window_scale;
   const std::string header = header_bytes({{packet.from_port, 2},
@@ -90,8 +89,8 @@ std::string tcp_packet(const nodes::Packet& packet, std::size_t offset, std::str
 }
 
 /// The largest simulated segment needs two IP packets.
-std::vector<std::string> ip_packets(const nodes::Packet& packet) {
-  using enum nodes::Packet::Kind;
+std::vector<std::string> ip_packets(const Packet& packet) {
+  using enum Packet::Kind;
   constexpr std::size_t most_data = longest_ip_packet - ip_header_size - tcp_header_size;
   if (packet.kind == Datagram) return {udp_packet(packet)};
   if (packet.kind == Unreachable) return {port_unreachable_packet(packet)};

@@ -11,7 +11,7 @@
 #include "run/trace/stored_notes.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 Topic topic_of_remark(const MachineRemark& remark) {
@@ -181,4 +181,4 @@ void add_machine_entries(const Run& run, Timeline& timeline) {
   add_evidence(run, timeline);
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

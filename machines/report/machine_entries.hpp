@@ -2,9 +2,9 @@
 #pragma once
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 /// Adds disk losses, upgrades, stalls, the client operations that matter, and the last log lines before the focus.
 void add_machine_entries(const Run&, Timeline&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -9,19 +9,19 @@
 #include "machines/report/exchanges.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 using nlohmann::ordered_json;
 
 /// The numbers of the events on a page without routine events.
 class ShownEvents {
  public:
-  explicit ShownEvents(const RunLog& log) : log_(log), number_(log.events.size()), cause_(log.events.size()) {
+  explicit ShownEvents(const explain::RunLog& log) : log_(log), number_(log.events.size()), cause_(log.events.size()) {
     std::map<ProcessId, std::size_t> last;
     std::size_t shown = 0;
     for (std::size_t i = 0; i < log.events.size(); ++i) {
-      const RunLog::Event& e = log.events[i];
-      const bool has_hidden_cause = e.cause != RunLog::no_event && log.events[e.cause].is_routine;
+      const explain::RunLog::Event& e = log.events[i];
+      const bool has_hidden_cause = e.cause != explain::RunLog::no_event && log.events[e.cause].is_routine;
       cause_[i] = has_hidden_cause ? cause_[e.cause] : e.cause;
       if (!e.is_routine) last[e.process] = shown++;
       number_[i] = last[e.process];
@@ -36,23 +36,23 @@ class ShownEvents {
   }
 
   /// Removes the routine events from the columns.
-  void thin_out(EventColumns& columns) const {
+  void thin_out(explain::EventColumns& columns) const {
     std::vector<std::size_t> events, causes;
     for (std::size_t i = 0; i < log_.events.size(); ++i) {
       if (log_.events[i].is_routine) continue;
       events.push_back(i);
-      causes.push_back(cause_[i] == RunLog::no_event ? RunLog::no_event : number_[cause_[i]]);
+      causes.push_back(cause_[i] == explain::RunLog::no_event ? explain::RunLog::no_event : number_[cause_[i]]);
     }
     columns.thin_out(std::move(events), std::move(causes));
   }
 
  private:
-  const RunLog& log_;
+  const explain::RunLog& log_;
   std::vector<std::size_t> number_;  // by event of the log
   std::vector<std::size_t> cause_;   // the nearest one that is shown, as an event of the log
 };
 
-ordered_json connections_json(const RunLog& log, const ShownEvents& shown) {
+ordered_json connections_json(const explain::RunLog& log, const ShownEvents& shown) {
   static constexpr const char* states[] = {"unanswered", "open",    "half-closed", "closed",
                                            "reset",      "refused", "datagrams"};
   ordered_json all = ordered_json::array();
@@ -70,7 +70,7 @@ ordered_json connections_json(const RunLog& log, const ShownEvents& shown) {
   return all;
 }
 
-ordered_json exchanges_json(const RunLog& log, const ShownEvents& shown) {
+ordered_json exchanges_json(const explain::RunLog& log, const ShownEvents& shown) {
   const auto number = [&](const std::optional<std::size_t>& event) {
     return event ? ordered_json(shown.number_of(*event)) : ordered_json();
   };
@@ -86,28 +86,28 @@ ordered_json exchanges_json(const RunLog& log, const ShownEvents& shown) {
 }
 
 /// Labels the packet that completes each response, and that of each request that leaves at once.
-ordered_json call_labels_json(const RunLog& log, const ShownEvents& shown) {
+ordered_json call_labels_json(const explain::RunLog& log, const ShownEvents& shown) {
   constexpr std::size_t longest = 32;  // as for operations
   std::map<std::pair<ProcessId, ProcessId>, std::vector<std::size_t>> with_data;
-  for (const RunLog::SentPacket& packet : log.packets) {
-    const RunLog::Event& send = log.events[packet.event];
+  for (const explain::RunLog::SentPacket& packet : log.packets) {
+    const explain::RunLog::Event& send = log.events[packet.event];
     if (packet.size > 0) with_data[{send.process, send.peer}].push_back(packet.event);
   }
   ordered_json all = ordered_json::array();
-  for (const RunLog::Call& call : log.calls) {
+  for (const explain::RunLog::Call& call : log.calls) {
     const std::vector<std::size_t>& sends = with_data[{call.caller, call.callee}];
     const auto request = std::ranges::lower_bound(sends, call.event);
     if (request != sends.end() && log.events[*request].at == call.sent)
       all.push_back({shown.number_of(*request), shortened(call.request, longest), false});
     if (!call.returned) continue;
-    const RunLog::Event& arrival = log.events[call.event_of_response];
-    if (arrival.kind == Kind::Deliver && arrival.cause != RunLog::no_event)
+    const explain::RunLog::Event& arrival = log.events[call.event_of_response];
+    if (arrival.kind == Kind::Deliver && arrival.cause != explain::RunLog::no_event)
       all.push_back({shown.number_of(arrival.cause), shortened(call.response, longest), true});
   }
   return all;
 }
 
-ordered_json upgrades_json(const RunLog& log, const ShownEvents& shown) {
+ordered_json upgrades_json(const explain::RunLog& log, const ShownEvents& shown) {
   ordered_json all = ordered_json::array();
   for (const auto& [event, remark] : log.remarks)
     if (!remark.upgrade.empty()) all.push_back({{"record", shown.number_of(event)}, {"label", remark.upgrade}});
@@ -116,7 +116,8 @@ ordered_json upgrades_json(const RunLog& log, const ShownEvents& shown) {
 
 }  // namespace
 
-void show_machines(const MachineNames& names, const RunLog& log, ordered_json& document, EventColumns& events) {
+void show_machines(const MachineNames& names, const explain::RunLog& log, ordered_json& document,
+                   explain::EventColumns& events) {
   if (names.empty() || log.events.empty()) return;
   const ShownEvents shown(log);
   shown.thin_out(events);
@@ -152,4 +153,4 @@ void show_machines(const MachineNames& names, const RunLog& log, ordered_json& d
   document["upgrades"] = upgrades_json(log, shown);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

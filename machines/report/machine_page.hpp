@@ -5,10 +5,11 @@
 #include "explain/html/event_columns.hpp"
 #include "run/trace/machine_words.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Changes the document that explain/html/web/data.js reads. It adds the machines and their connections, puts their
 /// names into all sentences, and removes the events that are RunLog::Event::is_routine. Does nothing without machines.
-void show_machines(const MachineNames&, const RunLog&, nlohmann::ordered_json& document, EventColumns&);
+void show_machines(const MachineNames&, const explain::RunLog&, nlohmann::ordered_json& document,
+                   explain::EventColumns&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -12,7 +12,7 @@
 #include "sim/scenario/machines/machine_text.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 MachineSummarizer::MachineSummarizer(const Scenario& scenario) {
   const std::vector<PlacedMachine> all = placed_machines(scenario);
@@ -90,4 +90,4 @@ void MachineSummarizer::observe(const Observation& o) {
   command.failure = {o.at, end->status, is_fatal, {lines.begin(), lines.end()}};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

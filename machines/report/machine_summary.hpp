@@ -10,7 +10,7 @@
 #include "sim/engine/observer.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Needs the records of the run, and the reports of its machines.
 class MachineSummarizer {
@@ -24,4 +24,4 @@ class MachineSummarizer {
   std::vector<MachineSummary> machines_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -3,9 +3,10 @@
 #include <array>
 
 #include "check/history/run_rules.hpp"
-#include "cli/sweep/sweep_values.hpp"
+#include "machines/report/machines_report.hpp"
+#include "run/sweep/values.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 std::string why_machines_lack(const Scenario& scenario, const std::string& name) {
   constexpr std::array of_packets_and_faults{"messages", "between_regions", "work_between_regions", "lost",
@@ -24,4 +25,4 @@ std::string why_machines_lack(const Scenario& scenario, const std::string& name)
   return why.empty() ? "" : name + " is not measured" + why + ".";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

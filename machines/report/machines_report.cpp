@@ -21,13 +21,13 @@
 #include "sim/scenario/machines/machines.hpp"
 #include "sim/scenario/machines/project_paths.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 using nlohmann::ordered_json;
 using CommandState = CommandSummary::State;
 
-Table::Cell state_of_command(const CommandSummary& command, const MachineSummary& machine) {
+ConsoleTable::Cell state_of_command(const CommandSummary& command, const MachineSummary& machine) {
   std::string text = "has not started";
   Style style = Style::Doubt;
   if (command.state == CommandState::Runs) {
@@ -70,7 +70,7 @@ bool has_failed_command(const MachineSummary& machine) {
 
 void print_table_of_machines(const std::vector<MachineSummary>& machines, const Console& console) {
   constexpr std::size_t most = 20;
-  Table table;
+  ConsoleTable table;
   std::size_t shown = 0;
   for (const MachineSummary& machine : machines) {
     if (shown >= most && (!has_failed_command(machine) || shown >= 2 * most)) continue;
@@ -216,7 +216,7 @@ void print_marks_of_machines(const RunResult& result, const Console& console) {
   const std::vector<MarkCount>& marks = result.marks.all();
   if (result.machines.empty() || marks.empty()) return;
   console.heading("Assertions");
-  Table table;
+  ConsoleTable table;
   for (std::size_t i = 0; i < std::min(marks.size(), most); ++i) {
     const MarkCount& mark = marks[i];
     const char* const state = mark.first_broken      ? "violated"
@@ -337,4 +337,4 @@ void add_host_changes_json(const Scenario& scenario, ordered_json& report) {
                             {"changed_variables", changes.changed_variables}};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

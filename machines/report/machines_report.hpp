@@ -5,7 +5,7 @@
 #include "run/console/console.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Such as "4 machines (etcd0 to etcd2, client)".
 std::string machines_text(const Scenario&);
@@ -22,4 +22,10 @@ void add_machines_json(const RunResult&, nlohmann::ordered_json& report);
 /// Adds "host_changes", if the scenario has the key "host".
 void add_host_changes_json(const Scenario&, nlohmann::ordered_json& report);
 
-}  // namespace faultline::tools
+/// A sentence if the scenario has machines, and they cannot have the value with this name. Otherwise "".
+std::string why_machines_lack(const Scenario&, const std::string& name);
+
+/// Prints docs/reference/syscalls.md, from the table of the simulated kernel.
+void print_syscalls_page(std::ostream&);
+
+}  // namespace faultline

@@ -19,7 +19,7 @@
 #include "sim/scenario/machines/project_paths.hpp"
 #include "sim/scenario/machines/shell_variables.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 
 std::string section_on_disks(const Run& run) {
@@ -106,7 +106,7 @@ std::string section_on_settings(const Run& run) {
     }
     for (const MachineCommand& written : all_commands_of(*machine.group)) {
       if (written.empty()) continue;
-      const nodes::Command command = command_of_machine(run.scenario, machine.process, written);
+      const kernel::Command command = command_of_machine(run.scenario, machine.process, written);
       std::string line;
       for (const std::string& variable : command.environment) {
         const auto own = machine.group->environment.find(variable.substr(0, variable.find('=')));
@@ -116,7 +116,7 @@ std::string section_on_settings(const Run& run) {
       for (std::size_t i = 0; i < written.size(); ++i) line += quoted(shown(written[i], command.arguments.at(i))) + " ";
       lines.push_back(line.substr(0, line.size() - 1));
     }
-    for (const nodes::MachineSetup::File& file : setup_of_machine(run.scenario, machine.process).files)
+    for (const kernel::MachineSetup::File& file : setup_of_machine(run.scenario, machine.process).files)
       if (machine.group->files.contains(file.path))
         lines.push_back(fmt::format("# {}{}", file.path,
                                     file.from.empty()
@@ -148,4 +148,4 @@ std::string describe_machines(const Run& run) {
   return section_on_disks(run) + section_on_versions(run) + section_on_settings(run) + section_on_logs(run);
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -2,8 +2,8 @@
 #pragma once
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 std::string describe_machines(const Run&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

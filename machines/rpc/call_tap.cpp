@@ -34,12 +34,12 @@ void count_error(const std::string& pattern, const Message& response, CallErrors
 
 }  // namespace
 
-CallTap::CallTap(nodes::Machine& machine, EquipmentOfRun& run, ProcessId self)
+CallTap::CallTap(kernel::Machine& machine, EquipmentOfRun& run, ProcessId self)
     : machine_(machine),
       run_(run),
       self_(self),
       group_(group_of_process(run.scenario(), self)) {
-  machine.watch_streams([this](const nodes::StreamData& data) { return see(data); });
+  machine.watch_streams([this](const kernel::StreamData& data) { return see(data); });
 }
 
 /// Replicas exchange streams rather than calls, and the operations of other clients are in their history.
@@ -51,8 +51,8 @@ bool CallTap::has_open_call() const {
   return std::ranges::any_of(streams_, [](const auto& stream) { return !stream.second.open.empty(); });
 }
 
-std::vector<nodes::MachineOutput::Event> CallTap::see(const nodes::StreamData& data) {
-  if (data.kind == nodes::StreamData::Kind::Closed) {
+std::vector<kernel::MachineOutput::Event> CallTap::see(const kernel::StreamData& data) {
+  if (data.kind == kernel::StreamData::Kind::Closed) {
     const auto closed = streams_.extract(data.connection);
     if (!group_.suite) return {};
     if (!closed) errors_.add_unavailable("a connection failed");
@@ -62,12 +62,12 @@ std::vector<nodes::MachineOutput::Event> CallTap::see(const nodes::StreamData& d
   }
   Stream& stream = streams_[data.connection];
   if (!stream.decoder) stream.decoder = make_decoder(follows_any_protocol(process_at_address(data.peer)));
-  if (group_.suite && data.kind == nodes::StreamData::Kind::Received) count_errors_in_bytes(data.bytes, errors_);
+  if (group_.suite && data.kind == kernel::StreamData::Kind::Received) count_errors_in_bytes(data.bytes, errors_);
   Messages messages;
   const std::string bytes = run_.secrets().starred(data.bytes);
-  if (data.kind == nodes::StreamData::Kind::Sent) stream.decoder->sent(bytes, messages);
+  if (data.kind == kernel::StreamData::Kind::Sent) stream.decoder->sent(bytes, messages);
   else stream.decoder->received(bytes, messages);
-  std::vector<nodes::MachineOutput::Event> events;
+  std::vector<kernel::MachineOutput::Event> events;
   for (const Message& message : messages)
     if (auto event = report(message, stream, process_at_address(data.peer))) events.push_back(*std::move(event));
   if (!events.empty()) {
@@ -78,7 +78,7 @@ std::vector<nodes::MachineOutput::Event> CallTap::see(const nodes::StreamData& d
 }
 
 /// Returns the event at which the machine must stop, if a trigger awaits the message.
-std::optional<nodes::MachineOutput::Event> CallTap::report(const Message& message, Stream& stream, ProcessId callee) {
+std::optional<kernel::MachineOutput::Event> CallTap::report(const Message& message, Stream& stream, ProcessId callee) {
   constexpr std::size_t most_open_calls = 1024;  // some commands never get a response
   if (!message.is_response) {
     if (stream.open.size() == most_open_calls) stream.open.erase(stream.open.begin());
@@ -101,7 +101,7 @@ std::optional<nodes::MachineOutput::Event> CallTap::report(const Message& messag
                         .is_error = message.is_error,
                         .lease = message.is_response ? lease_in_call(call.summary) : Duration{}};
   if (!run_.on_call || !run_.on_call(event)) return {};
-  using Kind = nodes::MachineOutput::Event::Kind;
+  using Kind = kernel::MachineOutput::Event::Kind;
   const std::string peer = placed_machines(run_.scenario()).at(index(callee)).name;
   return {{message.is_response ? Kind::Returns : Kind::Calls, text_of_call_event({peer, call.summary})}};
 }

@@ -19,7 +19,7 @@ namespace faultline::rpc {
 class CallTap {
  public:
   /// Watches the machine, which must not run after the tap is destroyed.
-  CallTap(nodes::Machine&, EquipmentOfRun&, ProcessId self);
+  CallTap(kernel::Machine&, EquipmentOfRun&, ProcessId self);
 
   /// Releases the connections that earlier steps have held. Call it before the machine runs.
   void begin_step();
@@ -44,11 +44,11 @@ class CallTap {
     std::map<std::uint64_t, OpenCall> open{};  // by Message::call
   };
 
-  std::vector<nodes::MachineOutput::Event> see(const nodes::StreamData&);
-  std::optional<nodes::MachineOutput::Event> report(const Message&, Stream&, ProcessId callee);
+  std::vector<kernel::MachineOutput::Event> see(const kernel::StreamData&);
+  std::optional<kernel::MachineOutput::Event> report(const Message&, Stream&, ProcessId callee);
   bool follows_any_protocol(ProcessId callee) const;
 
-  nodes::Machine& machine_;
+  kernel::Machine& machine_;
   EquipmentOfRun& run_;
   const ProcessId self_;
   const MachineGroup& group_;

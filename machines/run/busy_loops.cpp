@@ -9,7 +9,7 @@
 #include "sim/scenario/file/deploy.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::string setting_of_preemption_points(const MachineGroup& group) {
@@ -47,4 +47,4 @@ std::vector<std::string> find_preemption_settings(Scenario scenario, const std::
   return values;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

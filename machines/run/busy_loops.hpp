@@ -9,10 +9,10 @@
 #include "sim/engine/facts.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Runs the scenario with ever more preemption points, until no loop is killed. Returns them as values for --set.
 /// Returns none if they do not help: a breakpoint also slows a long computation down, which could cause a violation.
 std::vector<std::string> find_preemption_settings(Scenario, const std::vector<KilledLoop>& killed);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -3,11 +3,11 @@
 #include "machines/computer/computer.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// Returns "" if the calls are the same.
-std::string difference_of_calls(const nodes::CallRecord& a, const nodes::CallRecord& b) {
+std::string difference_of_calls(const kernel::CallRecord& a, const kernel::CallRecord& b) {
   if (a.thread != b.thread) return "another thread runs";
   if (a.number != b.number) return "the thread makes a different syscall";
   if (a.instruction != b.instruction || a.stack != b.stack) return "the syscall comes from a different code location";
@@ -18,7 +18,7 @@ std::string difference_of_calls(const nodes::CallRecord& a, const nodes::CallRec
 
 }  // namespace
 
-bool CallComparison::record(const std::function<bool()>& step, std::vector<nodes::CallRecord> Calls::* side) {
+bool CallComparison::record(const std::function<bool()>& step, std::vector<kernel::CallRecord> Calls::* side) {
   const ComputerWatch watch(
       [&](Computer& computer) { computer.machine().record_calls(&(machines_[computer.name()].*side)); });
   return step();
@@ -76,4 +76,4 @@ std::optional<CallDivergence> CallComparison::compare_digests(const Simulator& o
   return {};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

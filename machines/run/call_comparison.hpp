@@ -11,7 +11,7 @@
 #include "run/system/system_under_test.hpp"
 #include "sim/engine/simulator.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// It keeps only the calls of one event. It must outlive both runs.
 class CallComparison {
@@ -26,15 +26,15 @@ class CallComparison {
 
  private:
   struct Calls {
-    std::vector<nodes::CallRecord> a, b;
+    std::vector<kernel::CallRecord> a, b;
     std::uint64_t same = 0;
     std::deque<std::string> last_same;
   };
-  bool record(const std::function<bool()>& step, std::vector<nodes::CallRecord> Calls::* side);
+  bool record(const std::function<bool()>& step, std::vector<kernel::CallRecord> Calls::* side);
   CallDivergence after_same_calls(const std::string& machine, const Simulator& one) const;
 
   std::map<std::string, Calls> machines_;
   const std::filesystem::file_time_type began_ = std::filesystem::file_time_type::clock::now();
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -16,7 +16,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/safe_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// "[    1.250000s] ". Sorting such lines as text sorts them by time.
@@ -28,7 +28,7 @@ std::string stamp_of_line(Time at) {
 }
 
 /// Such as rdtsc, which is no system call.
-bool is_stop_at_instruction(const nodes::CallRecord& stop) { return stop.number == nodes::os::InstructionStop; }
+bool is_stop_at_instruction(const kernel::CallRecord& stop) { return stop.number == kernel::InstructionStop; }
 
 /// At the end of the input, such as that of /dev/null, only a signal ends the wait.
 void wait_for_enter_or_signal() {
@@ -45,11 +45,11 @@ void wait_for_enter_or_signal() {
 
 }  // namespace
 
-MachineOutputs::MachineOutputs(const MachineOptions& options, const Scenario& scenario, const Console& console,
+MachineOutputs::MachineOutputs(const cli::MachineOptions& options, const Scenario& scenario, const Console& console,
                                ScenarioRunOptions& run)
     : options_(options),
       console_(console),
-      names_(options.first_given().empty() ? std::vector<std::string>{} : names_of_computers(scenario)) {
+      names_(options.first_given().empty() ? std::vector<std::string>{} : cli::names_of_computers(scenario)) {
   if (names_.empty()) return;
   if (options.stop_at) run.stop_at = Time{*options.stop_at};
   run.sinks.push_back(this);
@@ -88,7 +88,7 @@ void MachineOutputs::print_calls() {
   for (auto& [name, calls] : calls_) {
     if (calls.empty()) continue;
     std::string lines;
-    for (const nodes::CallRecord& call : calls)
+    for (const kernel::CallRecord& call : calls)
       if (!is_stop_at_instruction(call)) lines += stamp_of_line(call.at) + name + ": " + call.text + "\n";
     console_.err << run_->equipment().secrets().masked(lines) << std::flush;
     calls.clear();
@@ -158,4 +158,4 @@ void MachineOutputs::for_each_computer(const std::string& option, const std::fun
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

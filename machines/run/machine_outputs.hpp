@@ -9,12 +9,12 @@
 #include "run/single/run_scenario.hpp"
 #include "sim/core/output_file.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 class MachineOutputs final : public Sink {
  public:
   /// Adds itself to the options of the run. All arguments must outlive the run.
-  MachineOutputs(const MachineOptions&, const Scenario&, const Console&, ScenarioRunOptions&);
+  MachineOutputs(const cli::MachineOptions&, const Scenario&, const Console&, ScenarioRunOptions&);
   MachineOutputs(const MachineOutputs&) = delete;
 
   /// Files, core files and --attach wait for the record of the end, because the machines still exist then.
@@ -32,14 +32,14 @@ class MachineOutputs final : public Sink {
   /// Calls `work` for each computer. What it throws becomes a problem.
   void for_each_computer(const std::string& option, const std::function<void(Computer&)>& work);
 
-  const MachineOptions& options_;
+  const cli::MachineOptions& options_;
   const Console& console_;
   const std::vector<std::string> names_;
   const Simulator* run_ = nullptr;
-  std::deque<OutputFile> logs_;                                  // by process
-  std::map<std::string, std::vector<nodes::CallRecord>> calls_;  // that are not printed yet, by machine
+  std::deque<OutputFile> logs_;                                   // by process
+  std::map<std::string, std::vector<kernel::CallRecord>> calls_;  // that are not printed yet, by machine
   std::optional<ComputerWatch> watch_;
   std::vector<std::string> problems_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

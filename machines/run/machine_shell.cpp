@@ -10,7 +10,7 @@
 #include "machines/computer/machine_setup.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// Prints the output of one line. Returns false if the shell has exited.
@@ -18,17 +18,17 @@ bool run_shell_line(Computer& computer, int shell, const std::string& line, cons
                     const Console& console) {
   constexpr std::chrono::seconds longest{60};
   const std::string end = "faultline: exit status ";
-  nodes::Machine& machine = computer.machine();
+  kernel::Machine& machine = computer.machine();
   machine.give_input(shell, "command eval " + quoted(line) + " </dev/null; echo \"" + end + "$?\" >&2\n");
   for (Time now = machine.now(), deadline = now + longest; now <= deadline;) {
-    const nodes::MachineOutput output = computer.go_on_alone(now);
-    for (const nodes::MachineOutput::Text& text : output.texts) {
+    const kernel::MachineOutput output = computer.go_on_alone(now);
+    for (const kernel::MachineOutput::Text& text : output.texts) {
       if (text.command != shell) continue;
       if (!text.is_error) console.out << secrets.masked(text.text) << std::flush;
       else if (text.text != end + "0") console.err << secrets.masked(text.text) << '\n' << std::flush;
       if (text.is_error && text.text.contains(end)) return true;
     }
-    if (const auto exit = std::ranges::find(output.ends, shell, &nodes::MachineOutput::End::command);
+    if (const auto exit = std::ranges::find(output.ends, shell, &kernel::MachineOutput::End::command);
         exit != output.ends.end()) {
       if (exit->status != 0) console.err << end << WEXITSTATUS(exit->status) << '\n';
       return false;
@@ -44,7 +44,7 @@ bool run_shell_line(Computer& computer, int shell, const std::string& line, cons
 void run_shell(Computer& computer, const Scenario& scenario, ProcessId p, const std::string& command,
                const Console& console) {
   std::signal(SIGINT, SIG_DFL);  // a command may never yield, and there is no result to finish
-  nodes::Command sh{.arguments = {"sh"}, .environment = {"PATH=/usr/bin:/bin"}};  // for a Maelstrom node
+  kernel::Command sh{.arguments = {"sh"}, .environment = {"PATH=/usr/bin:/bin"}};  // for a Maelstrom node
   if (!scenario.machines.empty()) sh = command_of_machine(scenario, p, {"sh"});
   sh.arguments = {"sh"};
   sh.has_input = true;
@@ -60,4 +60,4 @@ void run_shell(Computer& computer, const Scenario& scenario, ProcessId p, const 
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -6,10 +6,10 @@
 #include "machines/computer/computer.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Runs `command`, or else each line of stdin, in the environment and directory of the machine's commands. Throws
 /// std::runtime_error if the machine has no shell, or if a command does not end.
 void run_shell(Computer&, const Scenario&, ProcessId, const std::string& command, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -11,11 +11,11 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 using namespace std::chrono_literals;
 
-struct Rehearsal final : Sink, Observer {
+struct SuiteRehearsal final : Sink, Observer {
   void add(const Record&) override {}
   void observe(const Observation& o) override {
     if (o.as<MachineReport::Started>() && suites.contains(o.process)) has_begun = true;
@@ -46,7 +46,7 @@ struct Rehearsal final : Sink, Observer {
 };
 
 /// The servers get the scenario's time to start, and the tests a quarter of an hour.
-void rehearse(const Scenario& given, Rehearsal& rehearsal) {
+void rehearse(const Scenario& given, SuiteRehearsal& rehearsal) {
   Scenario scenario = given;
   scenario.faults.clear();
   scenario.until += 15min;
@@ -87,7 +87,7 @@ std::optional<std::string> rehearse_suite(Scenario& scenario, bool ignores_faili
   constexpr int runs_of_suite_in_run = 20;  // room for a fault, a run that hangs, and two more
   if (std::ranges::none_of(scenario.machines, is_suite)) return {};
   console.show_progress("running the tests twice without faults");
-  Rehearsal rehearsal;
+  SuiteRehearsal rehearsal;
   rehearse(scenario, rehearsal);
   console.show_progress("");
   if (Interrupt::asked()) return "interrupted before the first run";
@@ -118,4 +118,4 @@ std::optional<std::string> rehearse_suite(Scenario& scenario, bool ignores_faili
   return {};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -10,8 +10,8 @@
 
 namespace faultline {
 
-void MachineStep::note_received(const nodes::Packet& packet) {
-  using Kind = nodes::Packet::Kind;
+void MachineStep::note_received(const Packet& packet) {
+  using Kind = Packet::Kind;
   if (packet.kind == Kind::Syn) computer_.was_called = true;
   if (state_.suite.run && packet.kind == Kind::Data) state_.suite.requests.see_received(packet.bytes);
   if (packet.kind != Kind::Data && packet.kind != Kind::Datagram && packet.kind != Kind::Syn) return;
@@ -28,14 +28,14 @@ void MachineStep::note_received(const nodes::Packet& packet) {
   if (!state_.startup.first_response) state_.startup.first_response = time_of_run();
 }
 
-void MachineStep::note_sent(const nodes::Packet& packet) {
-  if (state_.suite.run && (packet.kind == nodes::Packet::Kind::Syn || packet.kind == nodes::Packet::Kind::Datagram))
+void MachineStep::note_sent(const Packet& packet) {
+  if (state_.suite.run && (packet.kind == Packet::Kind::Syn || packet.kind == Packet::Kind::Datagram))
     state_.suite.run->has_used_server = true;
   if (state_.suite.run && !packet.bytes.empty() && !packet.bytes.starts_with("GET /") &&
       !packet.bytes.starts_with("HEAD /"))
     state_.suite.run->may_have_written = true;
-  if (state_.suite.run && packet.kind == nodes::Packet::Kind::Data) state_.suite.requests.see_sent(packet.bytes);
-  if (packet.kind != nodes::Packet::Kind::Syn || state_.startup.has_called_server) return;
+  if (state_.suite.run && packet.kind == Packet::Kind::Data) state_.suite.requests.see_sent(packet.bytes);
+  if (packet.kind != Packet::Kind::Syn || state_.startup.has_called_server) return;
   state_.startup.has_called_server = !group_of_process(scenario(), process_at_address(packet.to)).is_client;
 }
 
@@ -51,14 +51,14 @@ bool MachineStep::is_crash(const MachinePrograms::Running& ended, int status) co
 /// Databases stop on purpose by a panic or abort() if they cannot trust their disk.
 bool MachineStep::has_stopped_for_fault(const MachinePrograms::Running& running, int status) const {
   if (has_stopped_for_injected_error(running, status)) return true;
-  return running.cause == nodes::StopCause::DiskError && group_.restart != MachineGroup::Restart::No &&
+  return running.cause == kernel::StopCause::DiskError && group_.restart != MachineGroup::Restart::No &&
          (WIFEXITED(status) || WTERMSIG(status) == SIGABRT) && !running.errors.shows_bug(status, time_of_run());
 }
 
 /// A job that exits with 0 has just finished.
 bool MachineStep::has_stopped_for_injected_error(const MachinePrograms::Running& running, int status) const {
   const bool may_be_deliberate = WIFEXITED(status) || WTERMSIG(status) == SIGABRT || WTERMSIG(status) == SIGKILL;
-  return running.cause == nodes::StopCause::InjectedError && !group_.is_client && may_be_deliberate &&
+  return running.cause == kernel::StopCause::InjectedError && !group_.is_client && may_be_deliberate &&
          (status != 0 || computer_.has_listened) && !running.errors.shows_bug(status, time_of_run());
 }
 

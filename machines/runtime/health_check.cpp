@@ -89,7 +89,7 @@ void MachineStep::fail_health_check(const std::string& how) {
   set_health_timer(time_to_next_health_check());
 }
 
-void MachineStep::take_health_output(nodes::MachineOutput& output) {
+void MachineStep::take_health_output(kernel::MachineOutput& output) {
   MachinePrograms::Health& health = state_.health;
   if (!health.attempt) return;
   const auto is_of_attempt = [&](const auto& one) { return one.command == *health.attempt; };

@@ -8,12 +8,12 @@
 
 namespace faultline {
 
-inline std::int32_t stream_of_line(const nodes::MachineOutput::Text& line) {
+inline std::int32_t stream_of_line(const kernel::MachineOutput::Text& line) {
   return 2 * line.command + (line.is_error ? 1 : 0);
 }
 
 struct LongLines {
-  using Text = nodes::MachineOutput::Text;
+  using Text = kernel::MachineOutput::Text;
   std::map<std::int32_t, std::string> beginnings{};  ///< by stream
 
   /// Takes one of MachineOutput::texts. Returns the line if it has ended, or its beginning if that has over 16 MiB.

@@ -52,11 +52,11 @@ std::string part_of_line_around(std::string_view line, std::size_t at) {
 
 }  // namespace
 
-bool EarlyMarks::judges_now(const nodes::MachineOutput::Text& line) {
+bool EarlyMarks::judges_now(const kernel::MachineOutput::Text& line) {
   return is_line_of_broken_mark(line.text) && streams.insert(stream_of_line(line)).second;
 }
 
-bool EarlyMarks::has_judged(const nodes::MachineOutput::Text& line) {
+bool EarlyMarks::has_judged(const kernel::MachineOutput::Text& line) {
   return streams.erase(stream_of_line(line)) > 0 && is_line_of_broken_mark(line.text);
 }
 
@@ -73,15 +73,15 @@ MachineLog MachineLog::of_machine(const EquipmentOfRun& run, ProcessId self) {
   return log;
 }
 
-void MachineLog::see(Context& ctx, const nodes::MachineOutput::Text& part, Writer writer) {
+void MachineLog::see(Context& ctx, const kernel::MachineOutput::Text& part, Writer writer) {
   if (writer.begins_write) ++writes;
   if (part.is_of_sdk) return see_line_of_sdk(ctx, masked_line(part, secrets_of_run(ctx)), writer);
   if (part.goes_on) see_unfinished(ctx, part, writer);
   if (const auto line = long_lines.join(part)) see_line(ctx, *line, writer);
 }
 
-void MachineLog::see_line(Context& ctx, const nodes::MachineOutput::Text& unmasked, Writer writer) {
-  const nodes::MachineOutput::Text line = masked_line(unmasked, secrets_of_run(ctx));
+void MachineLog::see_line(Context& ctx, const kernel::MachineOutput::Text& unmasked, Writer writer) {
+  const kernel::MachineOutput::Text line = masked_line(unmasked, secrets_of_run(ctx));
   if (nodes::begins_as_antithesis_line(line.text)) {
     const bool was_judged = early_marks.streams.erase(stream_of_line(line)) > 0;
     if (!was_judged || !is_line_of_broken_assertion(line.text)) see_line_of_sdk(ctx, line, writer);
@@ -120,23 +120,23 @@ void MachineLog::look_for_rules(Context& ctx, const std::string& line, Writer wr
       MachineReport::WroteExclusiveText{exclusive->begins, match->key, line, !end, can_end, writer.command, writes});
 }
 
-void MachineLog::see_unfinished(Context& ctx, const nodes::MachineOutput::Text& part, Writer writer) {
+void MachineLog::see_unfinished(Context& ctx, const kernel::MachineOutput::Text& part, Writer writer) {
   const std::string_view before = long_lines.before(part);
   if (nodes::begins_as_antithesis_line(before.empty() ? part.text : before)) {
     if (!part.text.contains('}')) return;
-    nodes::MachineOutput::Text line = part;
+    kernel::MachineOutput::Text line = part;
     line.text = std::string(nodes::first_json_object(std::string(before) + part.text));
     if (is_line_of_broken_assertion(line.text) && early_marks.streams.insert(stream_of_line(line)).second)
       see_line_of_sdk(ctx, masked_line(line, secrets_of_run(ctx)), writer);
     return;
   }
-  const nodes::MachineOutput::Text line = long_lines.with_overlap(part);
+  const kernel::MachineOutput::Text line = long_lines.with_overlap(part);
   if (early_marks.judges_now(line)) judge_mark_of_machine(ctx, secrets_of_run(ctx).masked(line.text));
   look_for_texts(ctx, line.text, writer);
 }
 
 /// The name of an assertion may have a forbidden text, so only other lines are searched.
-void MachineLog::see_line_of_sdk(Context& ctx, const nodes::MachineOutput::Text& line, Writer writer) {
+void MachineLog::see_line_of_sdk(Context& ctx, const kernel::MachineOutput::Text& line, Writer writer) {
   using Kind = nodes::AntithesisLine::Kind;
   const nodes::AntithesisLine read = nodes::read_antithesis_line(line.text);
   if (read.kind == Kind::Needless || line.text.empty()) return;

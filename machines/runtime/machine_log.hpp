@@ -17,9 +17,9 @@ struct EarlyMarks {
   std::set<std::int32_t> streams{};  ///< whose unfinished lines were judged
 
   /// Takes one of MachineOutput::unfinished. Is it a broken mark that is new?
-  bool judges_now(const nodes::MachineOutput::Text&);
+  bool judges_now(const kernel::MachineOutput::Text&);
   /// Takes a line that has ended. Is it a broken mark for which judges_now() was true?
-  bool has_judged(const nodes::MachineOutput::Text&);
+  bool has_judged(const kernel::MachineOutput::Text&);
 };
 
 struct MachineLog {
@@ -35,8 +35,8 @@ struct MachineLog {
   static MachineLog of_machine(const EquipmentOfRun&, ProcessId);
 
   /// Takes one of MachineOutput::texts.
-  void see(Context&, const nodes::MachineOutput::Text&, Writer);
-  void see_unfinished(Context&, const nodes::MachineOutput::Text&, Writer);
+  void see(Context&, const kernel::MachineOutput::Text&, Writer);
+  void see_unfinished(Context&, const kernel::MachineOutput::Text&, Writer);
 
   LeaderByLog leader{};
   EarlyMarks early_marks{};
@@ -56,8 +56,8 @@ struct MachineLog {
     has_said_ready = true;
     ++ready_lines;
   }
-  void see_line(Context&, const nodes::MachineOutput::Text&, Writer);
-  void see_line_of_sdk(Context&, const nodes::MachineOutput::Text&, Writer);
+  void see_line(Context&, const kernel::MachineOutput::Text&, Writer);
+  void see_line_of_sdk(Context&, const kernel::MachineOutput::Text&, Writer);
   void look_for_rules(Context&, const std::string& line, Writer) const;
   void look_for_texts(Context&, std::string_view line, Writer);
 };

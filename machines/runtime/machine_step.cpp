@@ -135,7 +135,7 @@ void MachineStep::start(std::uint32_t command) {
   if (is_first)
     for (const std::string& name : group_.used_alternatives)
       std::ranges::copy(group_.alternatives.at(name).arguments, std::back_inserter(written));
-  nodes::Command program = starting_machine([&] { return command_of_machine(scenario(), ctx_.self(), written); });
+  kernel::Command program = starting_machine([&] { return command_of_machine(scenario(), ctx_.self(), written); });
   program.is_main = role == CommandRole::Main;
   program.has_input = is_first && group_.adapter_port != 0;
   if (is_first) program.input = input_of_machine(scenario(), ctx_.self());
@@ -166,7 +166,7 @@ void MachineStep::start_again(std::uint32_t command) {
 
 // ---- what the programs do
 
-void MachineStep::receive(const nodes::Packet& packet) {
+void MachineStep::receive(const Packet& packet) {
   note_received(packet);
   computer_.at(ctx_).receive(packet);
 }
@@ -180,13 +180,13 @@ MachinePrograms::Running* MachineStep::find_running(int started) {
   return nullptr;
 }
 
-MachineLog::Writer MachineStep::writer_of(const nodes::MachineOutput::Text& line) {
+MachineLog::Writer MachineStep::writer_of(const kernel::MachineOutput::Text& line) {
   MachinePrograms::Running* const running = find_running(line.command);
   if (!running) return {};
   return {&running->last, role_of_command(group_, running->command), &running->errors, true, running->command};
 }
 
-void MachineStep::erase_output_of(int started, nodes::MachineOutput& output) {
+void MachineStep::erase_output_of(int started, kernel::MachineOutput& output) {
   const auto is_of_command = [&](const auto& one) { return one.command == started; };
   std::erase_if(output.texts, is_of_command);
   std::erase_if(output.unfinished, is_of_command);
@@ -196,7 +196,7 @@ void MachineStep::erase_output_of(int started, nodes::MachineOutput& output) {
 }
 
 /// Lines come before packets, because a program usually logs what it is going to tell others.
-void MachineStep::carry_out(nodes::MachineOutput output) {
+void MachineStep::carry_out(kernel::MachineOutput output) {
   has_new_input_ = false;
   take_health_output(output);
   take_action_output(output);
@@ -207,12 +207,12 @@ void MachineStep::carry_out(nodes::MachineOutput output) {
     state_.log.see(ctx_, line, writer);
   }
   for (const auto& line : output.unfinished) state_.log.see_unfinished(ctx_, line, writer_of(line));
-  for (nodes::Packet& packet : output.packets) {
+  for (Packet& packet : output.packets) {
     note_sent(packet);
     state_.sender.send(ctx_, computer_, std::move(packet));
   }
   for (const auto& event : output.events)
-    if (event.kind == nodes::MachineOutput::Event::Kind::Accepts && state_.startup.has_caller)
+    if (event.kind == kernel::MachineOutput::Event::Kind::Accepts && state_.startup.has_caller)
       state_.startup.has_heard_client = true;
   for (const auto& data : output.channel) take_frame(data);
   for (const auto& [program, summary] : output.sanitizer_reports) {
@@ -224,7 +224,7 @@ void MachineStep::carry_out(nodes::MachineOutput output) {
   for (const auto& end : output.ends) note_end(end);
   for (const int started : output.emptied)
     note_end_of_last_process(
-        started, output.emptied_by_error.contains(started) ? nodes::StopCause::InjectedError : nodes::StopCause::Own);
+        started, output.emptied_by_error.contains(started) ? kernel::StopCause::InjectedError : kernel::StopCause::Own);
   if (state_.has_come_to_commands && !computer_.has_lost_programs) {
     note_if_ready();
     start_due_actions();
@@ -268,7 +268,7 @@ void MachineStep::note_if_ready() {
 
 // ---- ends
 
-void MachineStep::note_crash(const nodes::MachineOutput::Crash& crash) {
+void MachineStep::note_crash(const kernel::MachineOutput::Crash& crash) {
   std::optional<MachinePrograms::Running> running;
   if (const MachinePrograms::Running* const found = find_running(crash.command)) {
     running = *found;
@@ -282,7 +282,7 @@ void MachineStep::note_crash(const nodes::MachineOutput::Crash& crash) {
   ctx_.report(MachineReport::ChildCrashed{crash.program, crash.status, last_words});
 }
 
-void MachineStep::note_end(const nodes::MachineOutput::End& end) {
+void MachineStep::note_end(const kernel::MachineOutput::End& end) {
   MachinePrograms::Running ended = std::move(state_.running.extract(end.command).mapped());
   ended.cause = end.cause;
   const bool leaves_daemon = end.leaves_others && end.status == 0 && !group_.is_client && !state_.stop &&
@@ -299,7 +299,7 @@ void MachineStep::note_end(const nodes::MachineOutput::End& end) {
   report_end(ended, end.status, ended.last.clause(), leaves_daemon);
 }
 
-void MachineStep::note_end_of_last_process(int started, nodes::StopCause cause) {
+void MachineStep::note_end_of_last_process(int started, kernel::StopCause cause) {
   state_.living.erase(started);
   if (state_.log.has_history) ctx_.report(HistoryReport::CommandEnded{started});
   if (computer_.finish.witness) computer_.finish.witness->end_command(started, time_of_run());

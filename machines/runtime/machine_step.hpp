@@ -34,7 +34,7 @@ struct MachinePrograms {
     std::uint32_t command;
     nodes::LastWords last;
     UnhandledErrorWatch errors{};
-    nodes::StopCause cause = nodes::StopCause::Own;  ///< of its end
+    kernel::StopCause cause = kernel::StopCause::Own;  ///< of its end
   };
   /// The traffic since a main command last started.
   struct Startup {
@@ -132,7 +132,7 @@ class MachineStep {
   /// Starts the first command, or waits for the groups that must be ready.
   void begin();
   void start_again(std::uint32_t command);
-  void receive(const nodes::Packet&);
+  void receive(const Packet&);
   void look(const MachineTimer::Agenda&);
   void check_health(const MachineTimer::Health&);
   void receive(ProcessId from, const MpiFrame&);
@@ -152,13 +152,13 @@ class MachineStep {
 
   /// Null if the command has ended.
   MachinePrograms::Running* find_running(int started);
-  MachineLog::Writer writer_of(const nodes::MachineOutput::Text&);
-  void carry_out(nodes::MachineOutput);
+  MachineLog::Writer writer_of(const kernel::MachineOutput::Text&);
+  void carry_out(kernel::MachineOutput);
   /// For a command that is no part of the system under test, so that no checker sees it.
-  static void erase_output_of(int started, nodes::MachineOutput&);
-  void note_crash(const nodes::MachineOutput::Crash&);
-  void note_end(const nodes::MachineOutput::End&);
-  void note_end_of_last_process(int started, nodes::StopCause);
+  static void erase_output_of(int started, kernel::MachineOutput&);
+  void note_crash(const kernel::MachineOutput::Crash&);
+  void note_end(const kernel::MachineOutput::End&);
+  void note_end_of_last_process(int started, kernel::StopCause);
   void note_if_nothing_runs();
   void report_end(const MachinePrograms::Running&, int status, const std::string& last_words, bool leaves_daemon);
   void note_if_ready();
@@ -166,8 +166,8 @@ class MachineStep {
   void note_if_serving_again();
 
   // ---- crash_excuses.cpp defines these
-  void note_received(const nodes::Packet&);
-  void note_sent(const nodes::Packet&);
+  void note_received(const Packet&);
+  void note_sent(const Packet&);
   bool is_crash(const MachinePrograms::Running&, int status) const;
   bool has_stopped_for_fault(const MachinePrograms::Running&, int status) const;
   bool has_stopped_for_injected_error(const MachinePrograms::Running&, int status) const;
@@ -200,13 +200,13 @@ class MachineStep {
   void stop_health_check();
   void fail_health_check(const std::string& how);
   /// Removes what belongs to the attempt.
-  void take_health_output(nodes::MachineOutput&);
+  void take_health_output(kernel::MachineOutput&);
 
   // ---- operator_actions.cpp defines these
   void start_due_actions();
   bool has_running_action() const;
   /// Removes what belongs to the actions.
-  void take_action_output(nodes::MachineOutput&);
+  void take_action_output(kernel::MachineOutput&);
 
   // ---- suite_runs.cpp defines these
   struct SuiteResult {
@@ -228,12 +228,12 @@ class MachineStep {
 
   // ---- served_adapter.cpp defines these
   /// Passes requests to the adapter and responses to the clients, and removes the responses from the log.
-  void take_adapter_output(nodes::MachineOutput&);
+  void take_adapter_output(kernel::MachineOutput&);
   void take_adapter_line(const std::string& line);
-  void take_adapter_transfer(const nodes::MachineOutput::Transfer&);
+  void take_adapter_transfer(const kernel::MachineOutput::Transfer&);
 
   // ---- the ranks of an MPI job. machines/runtime/rank_step.cpp defines these
-  void take_frame(const nodes::MachineOutput::ChannelData&);
+  void take_frame(const kernel::MachineOutput::ChannelData&);
   void send_frame(const nodes::FrameHeader&, std::string text, std::string_view payload);
   void abort_job();
 

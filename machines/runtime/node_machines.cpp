@@ -34,13 +34,13 @@ ComputerOfNode& computer_of_node(const Context& ctx) {
   return dynamic_cast<ComputerOfNode&>(*ctx.step().equipment->find(ctx.self()));
 }
 
-Reaction reaction_of_node(ComputerOfNode& computer, const MachineOutput& output) {
+Reaction reaction_of_node(ComputerOfNode& computer, const kernel::MachineOutput& output) {
   Reaction reaction;
-  const auto see_unfinished = [&](const MachineOutput::Text& part) {
-    const MachineOutput::Text text = computer.long_lines.with_overlap(part);
+  const auto see_unfinished = [&](const kernel::MachineOutput::Text& part) {
+    const kernel::MachineOutput::Text text = computer.long_lines.with_overlap(part);
     if (computer.early_marks.judges_now(text)) reaction.log += text.text + "\n";
   };
-  for (const MachineOutput::Text& part : output.texts) {
+  for (const kernel::MachineOutput::Text& part : output.texts) {
     if (part.command != computer.command) continue;  // it was killed
     if (part.goes_on) see_unfinished(part);
     const auto text = computer.long_lines.join(part);
@@ -49,13 +49,13 @@ Reaction reaction_of_node(ComputerOfNode& computer, const MachineOutput& output)
     else reaction.output += text->text;
     if (text->is_error && !text->text.empty() && !is_mark_line(text->text)) computer.last.see(text->text);
   }
-  for (const MachineOutput::Text& part : output.unfinished)
+  for (const kernel::MachineOutput::Text& part : output.unfinished)
     if (part.command == computer.command && part.is_error) see_unfinished(part);
-  for (const MachineOutput::End& end : output.ends) {
+  for (const kernel::MachineOutput::End& end : output.ends) {
     reaction.ended = "it " + words_for_status(end.status);
     reaction.last_words = computer.last.clause();
   }
-  for (const MachineOutput::Crash& crash : output.crashes) {
+  for (const kernel::MachineOutput::Crash& crash : output.crashes) {
     if (crash.command != computer.command) continue;
     reaction.ended = "its child " + crash.program + " " + words_for_status(crash.status);
     reaction.last_words = computer.last.clause();
@@ -70,7 +70,7 @@ Reaction start_node(Context& ctx, const std::string& file, std::vector<std::stri
   const std::string name = "n" + std::to_string(index(ctx.self()));
   ComputerOfNode& computer = Computer::of<ComputerOfNode>(ctx, [&] {
     const std::uint32_t address = address_of_process(ctx.self());
-    MachineSetup setup{.name = name, .address = address, .hosts = {{name, address}}};
+    kernel::MachineSetup setup{.name = name, .address = address, .hosts = {{name, address}}};
     const HostFacts& saved = ctx.step().equipment->scenario().host;
     const HostView view = host_view_of(saved);
     setup.snapshot = view.snapshot();
@@ -81,7 +81,7 @@ Reaction start_node(Context& ctx, const std::string& file, std::vector<std::stri
   computer.forget_timers();
   arguments.insert(arguments.begin(), here_on_machines / program.filename());
   const HostFacts& host = ctx.step().equipment->scenario().host;
-  const Command command{
+  const kernel::Command command{
       .arguments = std::move(arguments), .environment = default_environment_of_machine(name, host), .has_input = true};
   const auto started = computer.start(ctx, 0, command);
   if (!started) {

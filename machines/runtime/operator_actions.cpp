@@ -28,7 +28,7 @@ bool MachineStep::has_running_action() const {
   return std::ranges::any_of(state_.actions, [](const auto& action) { return action.second.is_running; });
 }
 
-void MachineStep::take_action_output(nodes::MachineOutput& output) {
+void MachineStep::take_action_output(kernel::MachineOutput& output) {
   for (auto& [started, action] : state_.actions) {
     for (const auto& line : output.texts)
       if (line.command == started && !line.text.empty())

@@ -10,7 +10,7 @@
 namespace faultline {
 namespace {
 
-void pass_to_library(nodes::Machine& machine, std::string_view payload) {
+void pass_to_library(kernel::Machine& machine, std::string_view payload) {
   const std::uint64_t size = payload.size();
   machine.write_to_channel({reinterpret_cast<const char*>(&size), sizeof size});
   machine.write_to_channel(payload);
@@ -28,7 +28,7 @@ void MachineStep::receive(ProcessId from, const MpiFrame& frame) {
   for (const std::string& payload : computer_.mpi.receive(from, frame)) pass_to_library(computer_.at(ctx_), payload);
 }
 
-void MachineStep::take_frame(const nodes::MachineOutput::ChannelData& data) {
+void MachineStep::take_frame(const kernel::MachineOutput::ChannelData& data) {
   using enum nodes::FrameKind;
   nodes::FrameHeader header;
   std::string_view rest = data.bytes;

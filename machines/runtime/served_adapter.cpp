@@ -24,10 +24,10 @@ std::optional<std::string> take_first_line(std::string& buffer) {
 
 }  // namespace
 
-void MachineStep::take_adapter_output(nodes::MachineOutput& output) {
+void MachineStep::take_adapter_output(kernel::MachineOutput& output) {
   MachinePrograms::Adapter& adapter = state_.adapter;
   if (!adapter.command || computer_.has_lost_programs) return;
-  const auto is_response = [&](const nodes::MachineOutput::Text& part) {
+  const auto is_response = [&](const kernel::MachineOutput::Text& part) {
     return part.command == adapter.command && !part.is_error && !part.is_of_sdk;
   };
   for (const auto& part : output.texts)
@@ -37,7 +37,7 @@ void MachineStep::take_adapter_output(nodes::MachineOutput& output) {
   if (adapter.unread.size() > workloads::most_bytes_of_answer)
     throw MachineCannotStart("the adapter of " + computer_.name() + " printed a line of more than 4 MiB");
   for (const auto& transfer : output.transfers) take_adapter_transfer(transfer);
-  if (std::ranges::contains(output.ends, *adapter.command, &nodes::MachineOutput::End::command)) {
+  if (std::ranges::contains(output.ends, *adapter.command, &kernel::MachineOutput::End::command)) {
     computer_.at(ctx_).listen(0);
     adapter = {};
     has_new_input_ = true;
@@ -61,14 +61,14 @@ void MachineStep::take_adapter_line(const std::string& line) {
   adapter.is_ready = true;
   try {
     computer_.at(ctx_).listen(static_cast<std::uint16_t>(group_.adapter_port));
-  } catch (const nodes::CannotStart& error) {
+  } catch (const kernel::CannotStart& error) {
     throw MachineCannotStart("the adapter of " + computer_.name() + " " + error.what());
   }
 }
 
-void MachineStep::take_adapter_transfer(const nodes::MachineOutput::Transfer& transfer) {
+void MachineStep::take_adapter_transfer(const kernel::MachineOutput::Transfer& transfer) {
   MachinePrograms::Adapter& adapter = state_.adapter;
-  if (transfer.kind == nodes::MachineOutput::Transfer::Kind::Closed) {
+  if (transfer.kind == kernel::MachineOutput::Transfer::Kind::Closed) {
     adapter.partial_requests.erase(transfer.connection);
     std::erase_if(adapter.waiting, [&](const auto& request) { return request.connection == transfer.connection; });
     return;

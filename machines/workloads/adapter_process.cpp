@@ -15,7 +15,7 @@ namespace faultline::workloads {
 
 void AdapterProcess::start(Context& ctx, Computer& computer, const WorkloadPlan& plan) {
   if (stage != Stage::Absent) computer.at(ctx).kill_programs();
-  nodes::Command program = starting_machine([&] {
+  kernel::Command program = starting_machine([&] {
     return command_of_machine(ctx.step().equipment->scenario(), ctx.self(), plan.self.group->commands.at(0));
   });
   program.has_input = true;
@@ -24,16 +24,16 @@ void AdapterProcess::start(Context& ctx, Computer& computer, const WorkloadPlan&
   *this = {.stage = Stage::Starting, .command = *started, .started_at = ctx.step().equipment->now(), .routes = routes};
 }
 
-void AdapterProcess::send(nodes::Machine& machine, const WireOperation& operation, const WorkloadServer& server,
+void AdapterProcess::send(kernel::Machine& machine, const WireOperation& operation, const WorkloadServer& server,
                           Duration timeout) {
   stage = Stage::Busy;
   machine.give_input(command, adapter_request(operation, server, timeout) + '\n');
 }
 
 std::optional<WireAnswer> AdapterProcess::see(Context& ctx, const WorkloadPlan& plan, const WireOperation& operation,
-                                              const nodes::MachineOutput& output) {
+                                              const kernel::MachineOutput& output) {
   const SecretFilter& secrets = ctx.step().equipment->secrets();
-  for (const nodes::MachineOutput::Text& part : output.texts) {
+  for (const kernel::MachineOutput::Text& part : output.texts) {
     if (part.command != command || part.is_cut || part.text.empty()) continue;
     if (part.is_error || part.is_of_sdk) {
       const std::string line = secrets.masked(part.text);
@@ -43,7 +43,7 @@ std::optional<WireAnswer> AdapterProcess::see(Context& ctx, const WorkloadPlan& 
       unread += part.text;
     }
   }
-  for (const nodes::MachineOutput::End& end : output.ends)
+  for (const kernel::MachineOutput::End& end : output.ends)
     fail(ctx, plan,
          words_for_status(end.status) + last_words.clause() + R"(; it must keep running, and report errors as "info")");
   if (unread.size() > most_bytes_of_answer)

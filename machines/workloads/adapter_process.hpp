@@ -15,10 +15,10 @@ struct AdapterProcess {
 
   /// Kills the previous process, if there is one.
   void start(Context&, Computer&, const WorkloadPlan&);
-  void send(nodes::Machine&, const WireOperation&, const WorkloadServer&, Duration timeout);
+  void send(kernel::Machine&, const WireOperation&, const WorkloadServer&, Duration timeout);
   /// Takes the machine's output, and returns the response to `operation` if it has arrived.
   std::optional<WireAnswer> see(Context&, const WorkloadPlan&, const WireOperation& operation,
-                                const nodes::MachineOutput&);
+                                const kernel::MachineOutput&);
   /// `what` continues "the adapter of client0".
   [[noreturn]] static void fail(const Context&, const WorkloadPlan&, const std::string& what);
 

@@ -22,7 +22,7 @@ bool is_refusal_of_server(const WireAnswer& answer) {
 
 }  // namespace
 
-void ServerExchange::begin(nodes::Machine& machine, const WorkloadPlan& plan, std::uint32_t to_server,
+void ServerExchange::begin(kernel::Machine& machine, const WorkloadPlan& plan, std::uint32_t to_server,
                            WireOperation next) {
   operation = std::move(next);
   is_server_alive = false;
@@ -36,9 +36,9 @@ void ServerExchange::begin(nodes::Machine& machine, const WorkloadPlan& plan, st
   connect(machine, plan.servers.at(server), is_sentinel ? Stage::ConnectingToSentinel : Stage::Connecting);
 }
 
-std::optional<WireAnswer> ServerExchange::see(nodes::Machine& machine, const WorkloadPlan& plan,
-                                              const nodes::MachineOutput::Transfer& transfer) {
-  using Kind = nodes::MachineOutput::Transfer::Kind;
+std::optional<WireAnswer> ServerExchange::see(kernel::Machine& machine, const WorkloadPlan& plan,
+                                              const kernel::MachineOutput::Transfer& transfer) {
+  using Kind = kernel::MachineOutput::Transfer::Kind;
   if (stage == Stage::Closed || transfer.connection != connection) return std::nullopt;
   if (stage == Stage::Idle) {  // bytes that come now must not be taken for the next answer
     close(machine);
@@ -63,20 +63,20 @@ std::optional<WireAnswer> ServerExchange::see(nodes::Machine& machine, const Wor
   return std::nullopt;
 }
 
-WireAnswer ServerExchange::time_out(nodes::Machine& machine) {
+WireAnswer ServerExchange::time_out(kernel::Machine& machine) {
   has_missed_server = stage == Stage::Connecting || stage == Stage::ConnectingToSentinel;
   if (stage == Stage::Sent) return give_up(machine, "no answer in time");
   if (stage == Stage::AskingSentinel) return give_up(machine, "no answer of the Sentinel in time");
   return give_up(machine, stage == Stage::Greeting ? "no answer to the greeting in time" : "no connection in time");
 }
 
-WireAnswer ServerExchange::give_up(nodes::Machine& machine, std::string why) {
+WireAnswer ServerExchange::give_up(kernel::Machine& machine, std::string why) {
   const bool may_have_effect = stage == Stage::Sent && is_writing_operation(operation);
   close(machine);
   return {.kind = may_have_effect ? WireAnswer::Kind::Unknown : WireAnswer::Kind::Failed, .error = std::move(why)};
 }
 
-std::optional<WireAnswer> ServerExchange::read(nodes::Machine& machine, const WorkloadPlan& plan, bool is_closed) {
+std::optional<WireAnswer> ServerExchange::read(kernel::Machine& machine, const WorkloadPlan& plan, bool is_closed) {
   WireAnswer answer = stage == Stage::AskingSentinel ? plan.wire->read_master(received, is_closed)
                       : stage == Stage::Greeting     ? plan.wire->read_greeting(received, is_closed)
                                                      : plan.wire->read_answer(operation, received, is_closed);
@@ -105,7 +105,7 @@ std::optional<WireAnswer> ServerExchange::read(nodes::Machine& machine, const Wo
   return std::nullopt;
 }
 
-bool ServerExchange::follow(nodes::Machine& machine, const WorkloadPlan& plan, const WireFollowUp& next) {
+bool ServerExchange::follow(kernel::Machine& machine, const WorkloadPlan& plan, const WireFollowUp& next) {
   constexpr std::uint32_t most_follow_ups = 5;  // servers with stale views can redirect in a circle
   const auto to = plan.find_server(next.host.empty() ? peer.name : next.host, next.port == 0 ? peer.port : next.port);
   if (!to || ++follow_ups > most_follow_ups) return false;
@@ -117,24 +117,24 @@ bool ServerExchange::follow(nodes::Machine& machine, const WorkloadPlan& plan, c
   return true;
 }
 
-void ServerExchange::connect(nodes::Machine& machine, const WorkloadServer& to, Stage next) {
+void ServerExchange::connect(kernel::Machine& machine, const WorkloadServer& to, Stage next) {
   close(machine);
   peer = to;
   connection = machine.connect(peer.address, peer.port);
   stage = next;
 }
 
-void ServerExchange::send(nodes::Machine& machine, const std::string& bytes, Stage next) {
+void ServerExchange::send(kernel::Machine& machine, const std::string& bytes, Stage next) {
   received.clear();
   machine.send(connection, bytes);
   stage = next;
 }
 
-void ServerExchange::send_operation(nodes::Machine& machine, const WorkloadPlan& plan) {
+void ServerExchange::send_operation(kernel::Machine& machine, const WorkloadPlan& plan) {
   send(machine, plan.wire->request(operation, peer.name + ":" + std::to_string(peer.port)), Stage::Sent);
 }
 
-void ServerExchange::close(nodes::Machine& machine) {
+void ServerExchange::close(kernel::Machine& machine) {
   if (std::exchange(stage, Stage::Closed) != Stage::Closed) machine.close(connection);
   received.clear();
 }

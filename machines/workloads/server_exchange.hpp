@@ -25,22 +25,22 @@ struct ServerExchange {
   bool has_responded = false;    ///< if only with an error
 
   /// The last operation must have ended. Its connection is used again if it leads to the same server.
-  void begin(nodes::Machine&, const WorkloadPlan&, std::uint32_t to_server, WireOperation);
+  void begin(kernel::Machine&, const WorkloadPlan&, std::uint32_t to_server, WireOperation);
   /// Returns the answer if the operation has ended.
-  std::optional<WireAnswer> see(nodes::Machine&, const WorkloadPlan&, const nodes::MachineOutput::Transfer&);
+  std::optional<WireAnswer> see(kernel::Machine&, const WorkloadPlan&, const kernel::MachineOutput::Transfer&);
   /// Ends the operation and the connection.
-  WireAnswer time_out(nodes::Machine&);
+  WireAnswer time_out(kernel::Machine&);
   /// The next operation gets a new connection.
-  void close(nodes::Machine&);
+  void close(kernel::Machine&);
 
  private:
   /// Returns false if the follow-up names no known machine, or is one too many.
-  bool follow(nodes::Machine&, const WorkloadPlan&, const WireFollowUp&);
-  WireAnswer give_up(nodes::Machine&, std::string why);
-  void connect(nodes::Machine&, const WorkloadServer&, Stage);
-  void send(nodes::Machine&, const std::string& bytes, Stage);
-  void send_operation(nodes::Machine&, const WorkloadPlan&);
-  std::optional<WireAnswer> read(nodes::Machine&, const WorkloadPlan&, bool is_closed);
+  bool follow(kernel::Machine&, const WorkloadPlan&, const WireFollowUp&);
+  WireAnswer give_up(kernel::Machine&, std::string why);
+  void connect(kernel::Machine&, const WorkloadServer&, Stage);
+  void send(kernel::Machine&, const std::string& bytes, Stage);
+  void send_operation(kernel::Machine&, const WorkloadPlan&);
+  std::optional<WireAnswer> read(kernel::Machine&, const WorkloadPlan&, bool is_closed);
 };
 
 }  // namespace faultline::workloads

@@ -59,7 +59,7 @@ class WorkloadStep {
     else complete(time_out(), state_.is_hurried);
     go_on(computer_.go_on(ctx_));
   }
-  void receive(const nodes::Packet& packet) {
+  void receive(const Packet& packet) {
     computer_.at(ctx_).receive(packet);
     go_on(computer_.go_on(ctx_));
   }
@@ -85,9 +85,9 @@ class WorkloadStep {
   void move_on(std::uint32_t servers) { state_.server = (state_.server + servers) % count_servers(); }
 
   /// A killed client still gets packets, but it has no connection and no alarm. So it does nothing.
-  void go_on(nodes::MachineOutput output) {
+  void go_on(kernel::MachineOutput output) {
     for (;;) {
-      for (nodes::Packet& packet : output.packets) state_.sender.send(ctx_, computer_, std::move(packet));
+      for (Packet& packet : output.packets) state_.sender.send(ctx_, computer_, std::move(packet));
       if (const auto answer = state_.adapter.see(ctx_, plan_, state_.exchange.operation, output))
         take_from_adapter(*answer);
       if (output.transfers.empty()) return;

@@ -8,7 +8,7 @@
 #include "run/regression/target_of.hpp"
 #include "run/system/system_under_test.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 std::optional<std::vector<KnownFailure>> load_known_failures(const std::vector<std::string>& paths,
                                                              const std::function<void()>& waiting,
@@ -33,4 +33,4 @@ std::optional<std::vector<KnownFailure>> load_known_failures(const std::vector<s
   return all;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

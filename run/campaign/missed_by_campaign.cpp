@@ -8,7 +8,7 @@
 #include "faults/plan/recipe.hpp"
 #include "faults/target.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 bool model_allows_actions(const FuzzTarget& target) {
@@ -43,4 +43,4 @@ void note_what_campaign_missed(const FuzzTarget& target, FuzzReport& report) {
   report.missed_servers = join_misses(std::move(misses));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -14,7 +14,7 @@
 #include "sim/scenario/file/version.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// The latest version of model files that this build reads.
@@ -177,4 +177,4 @@ std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::strin
   return problems;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

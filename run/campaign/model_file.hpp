@@ -8,7 +8,7 @@
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Returns the model, or the problems of the file. Its syntax is that of a scenario. But a file without
 /// "version" may have a key twice, as earlier releases allowed. Then the last one counts, and `warnings` says so.
@@ -16,4 +16,4 @@ namespace faultline::tools {
 std::variant<CustomModel, std::vector<Problem>> read_model_file(const std::string& file, std::vector<Problem>& warnings,
                                                                 const Scenario& = {});
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -15,7 +15,7 @@
 #include "sim/scenario/file/deploy.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// The signature that `run` finds, which reports every failure of a whole run as FAILURE.
@@ -90,4 +90,4 @@ Scenario with_all_signatures(Scenario scenario, const Failure& failure, const st
   return with_all_signatures(std::move(scenario), goes_on);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

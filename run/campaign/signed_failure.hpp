@@ -4,7 +4,7 @@
 
 #include "faults/workers/trial.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// For one run that completes a failure, which is worth a wait after Ctrl-C, and a short one after --for.
 std::function<bool()> with_grace_period(std::function<bool()> goes_on);
@@ -18,4 +18,4 @@ Scenario with_all_signatures(Scenario, const std::function<bool()>& goes_on);
 /// Does both, but never waits for a second hang.
 Scenario with_all_signatures(Scenario, const Failure&, const std::function<bool()>& goes_on);
 
-}  // namespace faultline::tools
+}  // namespace faultline

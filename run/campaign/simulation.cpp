@@ -18,8 +18,8 @@ void know_library() {
   know_checkers();
 }
 
-Scenario scenario_or_throw(std::variant<tools::Loaded, std::vector<Problem>> read) {
-  if (auto* loaded = std::get_if<tools::Loaded>(&read)) return std::move(loaded->scenario);
+Scenario scenario_or_throw(std::variant<Loaded, std::vector<Problem>> read) {
+  if (auto* loaded = std::get_if<Loaded>(&read)) return std::move(loaded->scenario);
   std::string text;
   for (const Problem& problem : std::get<std::vector<Problem>>(read))
     text += (text.empty() ? "" : "\n") + to_string(problem);
@@ -37,13 +37,13 @@ CampaignResult run_campaign(const FuzzTarget& target, const CampaignSettings& se
                                     .jobs = settings.jobs,
                                     .second_seed = independent_second_seed(settings.seed)});
   if (report.bugs.empty()) {
-    tools::note_what_campaign_missed(target, report);
+    note_what_campaign_missed(target, report);
     const bool is_judged = !is_vacuous(report) && report.without_memory == 0 && report.missed_servers.empty();
     return {is_judged ? Verdict::Ok : Verdict::Inconclusive, report.runs, "", report.missed_servers, {}};
   }
   const Bug& bug = report.bugs.front();
   Shrunk shrunk = shrink(target.make(bug.recipe), bug.failure);
-  shrunk.scenario = tools::with_all_signatures(shrunk.scenario, shrunk.failure, [] { return true; });
+  shrunk.scenario = with_all_signatures(shrunk.scenario, shrunk.failure, [] { return true; });
   shrunk.scenario.name.clear();  // these describe the input, whose faults and requests are gone
   shrunk.scenario.about.clear();
   return {Verdict::Violated, report.runs, shrunk.failure.check, shrunk.failure.text, std::move(shrunk.scenario)};
@@ -53,12 +53,12 @@ CampaignResult run_campaign(const FuzzTarget& target, const CampaignSettings& se
 
 Scenario load_scenario_file(const std::string& file, const std::vector<std::string>& settings) {
   know_library();
-  return scenario_or_throw(tools::load(file, settings));
+  return scenario_or_throw(load(file, settings));
 }
 
 Scenario load_scenario_text(const std::string& json, const std::vector<std::string>& settings) {
   know_library();
-  return scenario_or_throw(tools::load_text(json, "scenario", settings));
+  return scenario_or_throw(load_text(json, "scenario", settings));
 }
 
 const Finding& SimulationResult::finding(std::string_view property) const {

@@ -9,7 +9,7 @@
 #include "run/console/safe_stream.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 std::string Console::command_for(const std::string& file) const { return program + " run " + quoted(file); }
 
@@ -93,7 +93,7 @@ std::vector<std::string> wrapped(std::string_view text, std::size_t width) {
   return lines;
 }
 
-void Table::print(const Console& console, std::size_t indent) const {
+void ConsoleTable::print(const Console& console, std::size_t indent) const {
   std::vector<std::size_t> widths;
   for (const auto& row : rows_)
     for (std::size_t i = 0; i < row.size(); ++i) {
@@ -125,4 +125,4 @@ void Table::print(const Console& console, std::size_t indent) const {
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

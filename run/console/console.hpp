@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace faultline::tools {
+namespace faultline {
 
 enum class Style : std::uint8_t { Plain, Bold, Dim, Good, Bad, Doubt };
 
@@ -51,7 +51,7 @@ std::size_t columns(std::string_view utf8);
 std::vector<std::string> wrapped(std::string_view text, std::size_t width);
 
 /// A table with aligned columns. The last cell of a row is wrapped to the width of the console.
-class Table {
+class ConsoleTable {
  public:
   struct Cell {
     std::string text;
@@ -66,4 +66,4 @@ class Table {
   std::vector<std::vector<Cell>> rows_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

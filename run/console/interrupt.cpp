@@ -5,7 +5,7 @@
 
 #include "run/console/time_limit.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::atomic<bool> wish = false, is_installed = false;
@@ -46,4 +46,4 @@ const std::atomic<bool>& Interrupt::asked() { return wish; }
 bool Interrupt::exists() { return is_installed; }
 void Interrupt::ask() { wish = true; }
 
-}  // namespace faultline::tools
+}  // namespace faultline

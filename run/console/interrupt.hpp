@@ -2,7 +2,7 @@
 #pragma once
 #include <atomic>
 
-namespace faultline::tools {
+namespace faultline {
 
 /// While an Interrupt exists, the first SIGINT or SIGTERM sets asked(). The second one kills the process.
 class Interrupt {
@@ -15,4 +15,4 @@ class Interrupt {
   static void ask();  ///< as if there was a signal; a handler of signals may call it
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -9,7 +9,7 @@
 #include "check/measure/protocol_metrics.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::string three_digits(double value, const char* unit) {
@@ -73,4 +73,4 @@ void print_wrapped(const std::string& text, Style style, const Console& console)
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -5,7 +5,7 @@
 #include "check/measure/waits.hpp"
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// "1.23 s", "12.3 ms", "5 min": three digits at most.
 std::string approximate(double seconds);
@@ -25,4 +25,4 @@ std::string metric_summary(const std::vector<double>& samples);
 /// Prints the text in lines that are indented, the second and later ones more than the first.
 void print_wrapped(const std::string& text, Style, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

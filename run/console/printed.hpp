@@ -6,7 +6,7 @@
 
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Returns what `print` prints, without colours and without the last line break.
 inline std::string printed(const std::function<void(const Console&)>& print) {
@@ -17,4 +17,4 @@ inline std::string printed(const std::function<void(const Console&)>& print) {
   return all;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

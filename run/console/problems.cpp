@@ -2,7 +2,7 @@
 
 #include <ostream>
 
-namespace faultline::tools {
+namespace faultline {
 
 void print_problems(const std::vector<Problem>& problems, const Console& console) {
   for (const Problem& p : problems) console.err << to_string(p) << '\n';
@@ -10,4 +10,4 @@ void print_problems(const std::vector<Problem>& problems, const Console& console
 
 void complain(std::string_view sentence, const Console& console) { console.err << "faultline: " << sentence << '\n'; }
 
-}  // namespace faultline::tools
+}  // namespace faultline

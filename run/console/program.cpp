@@ -3,13 +3,13 @@
 #include "run/console/built_commit.hpp"
 #include "run/console/usage.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
-const char* version() { return FAULTLINE_VERSION; }
+const char* tools::version() { return FAULTLINE_VERSION; }
 
 std::string version_and_commit() {
   const std::string commit = FAULTLINE_COMMIT;
   return version() + (commit.empty() ? "" : " (" + commit + ")");
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -6,7 +6,7 @@
 
 #include "sim/core/safe_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 const std::string& SafeStream::pass() {
   static const std::string secret = [] {
@@ -50,4 +50,4 @@ int SafeStream::sync() {
   return target_.flush() ? 0 : -1;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Passes the terminal_text() of what is written on to another stream. It holds back only an unfinished character.
 class SafeStream final : private std::streambuf, public std::ostream {
@@ -25,4 +25,4 @@ class SafeStream final : private std::streambuf, public std::ostream {
   std::string unfinished_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

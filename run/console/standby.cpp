@@ -16,7 +16,7 @@
 #include "run/console/interrupt.hpp"
 #include "run/console/usage.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 constexpr int wake_signal = SIGUSR1;
@@ -160,25 +160,25 @@ Standby::~Standby() {
   while (waitpid(copy, nullptr, 0) < 0 && errno == EINTR) {}
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline
 
 // These functions take the place of those of the C library. They are weak, so that a program may have its own.
 // NOLINTBEGIN(bugprone-reserved-identifier)
 extern "C" [[gnu::weak]] void _exit(int code) {
-  faultline::tools::before_own_end();
-  faultline::tools::end_process(code);
+  faultline::before_own_end();
+  faultline::end_process(code);
 }
 
 extern "C" [[gnu::weak]] void _Exit(int code) noexcept { _exit(code); }
 // NOLINTEND(bugprone-reserved-identifier)
 
 extern "C" [[gnu::weak]] int kill(pid_t process, int signal) noexcept {
-  if (signal == SIGKILL && process == getpid()) faultline::tools::before_own_sigkill();
-  return faultline::tools::send_signal(process, signal);
+  if (signal == SIGKILL && process == getpid()) faultline::before_own_sigkill();
+  return faultline::send_signal(process, signal);
 }
 
 extern "C" [[gnu::weak]] int raise(int signal) noexcept {
-  if (signal == SIGKILL) faultline::tools::before_own_sigkill();
+  if (signal == SIGKILL) faultline::before_own_sigkill();
   const int error = pthread_kill(pthread_self(), signal);
   if (error == 0) return 0;
   errno = error;

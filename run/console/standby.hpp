@@ -11,7 +11,7 @@
 #include <csignal>
 #include <vector>
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Sets the handlers of signals, as each Standby does. They print a sentence for a crash that no copy takes over. A
 /// command calls it before it loads a scenario, because that calls the checkers, and because the engine for WebAssembly
@@ -58,4 +58,4 @@ class Standby {
   bool has_taken_over_ = false;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

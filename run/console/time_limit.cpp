@@ -11,7 +11,7 @@
 #include "run/console/interrupt.hpp"
 #include "run/console/usage.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::optional<std::chrono::steady_clock::time_point> end_of_time_limit;
@@ -57,4 +57,4 @@ std::optional<std::chrono::milliseconds> TimeLimit::left() {
 
 bool TimeLimit::has_expired() { return end_of_time_limit && std::chrono::steady_clock::now() >= *end_of_time_limit; }
 
-}  // namespace faultline::tools
+}  // namespace faultline

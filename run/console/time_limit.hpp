@@ -8,7 +8,7 @@
 
 #include "sim/core/types.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Sets Interrupt::asked() after that much real time, also for each later Interrupt. It does nothing without a time, or
 /// inside another TimeLimit.
@@ -30,4 +30,4 @@ class TimeLimit {
   std::optional<timer_t> timer_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -2,7 +2,7 @@
 
 #include <charconv>
 
-namespace faultline::tools {
+namespace faultline {
 
 std::optional<std::uint64_t> number_from(std::string_view text) {
   std::uint64_t n = 0;
@@ -21,4 +21,4 @@ std::pair<std::uint64_t, std::uint64_t> seeds_from(const std::string& text) {
   return {*first, *last};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

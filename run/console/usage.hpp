@@ -7,7 +7,10 @@
 
 #include "run/console/program.hpp"
 
-namespace faultline::tools {
+namespace faultline {
+
+using tools::ExitCode, tools::version;
+using enum tools::ExitCode;
 
 /// Wrong usage of the command line. `sentence` says what was found and what is allowed.
 struct Misuse {
@@ -63,4 +66,4 @@ std::pair<std::uint64_t, std::uint64_t> seeds_from(const std::string& text);
 /// Such as "0.5.0 (957f9f2f)", or "0.5.0" if the sources were not in a clone (cmake/version.cmake).
 std::string version_and_commit();
 
-}  // namespace faultline::tools
+}  // namespace faultline

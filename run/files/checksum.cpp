@@ -4,7 +4,7 @@
 
 #include "sim/core/hash.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// The quoted checksum of all that precedes it.
@@ -31,4 +31,4 @@ bool has_checksum(std::string_view text, Writes kind) {
   return end >= size && text.substr(end - size, size) == checksum_after(text.substr(0, end - size), kind);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

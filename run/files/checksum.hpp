@@ -7,7 +7,7 @@
 
 #include "run/console/usage.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Adds the field "checksum" to the last JSON or EDN object of the text, or a last line to a log.
 std::string with_checksum(std::string_view text, Writes kind);
@@ -15,4 +15,4 @@ std::string with_checksum(std::string_view text, Writes kind);
 /// Whether with_checksum() returned this text for this kind.
 bool has_checksum(std::string_view text, Writes kind);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -13,7 +13,7 @@
 #include "sim/core/text_file.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 constexpr std::size_t bytes_that_identify = 64 << 10;  // a title of any usual length precedes some signatures
@@ -112,4 +112,4 @@ std::optional<std::string> old_text_of(const std::string& file) {
   return {};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -5,7 +5,7 @@
 
 #include "run/console/usage.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Whether this release or an earlier one wrote the file as an output of that kind. A saved failure never counts.
 bool is_own_output(const std::string& file, Writes);
@@ -19,4 +19,4 @@ bool has_yaml_suffix(const std::string& file);
 /// The text of a regular file that is small enough for a scenario. It does not count as an input of the command.
 std::optional<std::string> old_text_of(const std::string& file);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -8,7 +8,7 @@
 
 #include "sim/scenario/problem.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Returns the bytes of the file, or why it cannot be read.
 std::variant<std::string, Problem> read_file(const std::string& file);
@@ -23,4 +23,4 @@ std::optional<std::string> write_file(const std::string& file, std::string_view 
 /// The name of the file in messages: "<stdin>" for "-".
 std::string file_name(const std::string& file);
 
-}  // namespace faultline::tools
+}  // namespace faultline

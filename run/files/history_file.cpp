@@ -5,7 +5,7 @@
 #include "run/files/files.hpp"
 #include "run/files/read_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// A report of etcd has a file for each client. One of them alone would seem to read values that nobody wrote.
@@ -36,4 +36,4 @@ std::variant<history::Reading, std::vector<Problem>> read_history_file(const std
   return history::read_history(*std::get<0>(opened), file_name(file), model, options);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -2,10 +2,10 @@
 #pragma once
 #include "check/history/read/read_history.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// "-" is the standard input.
 std::variant<history::Reading, std::vector<Problem>> read_history_file(const std::string& file, const history::Model&,
                                                                        const history::ReadingOptions&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -10,7 +10,7 @@
 #include "run/files/output_guard.hpp"
 #include "sim/core/confinement.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// Far more than a scenario may have, so that the reader of scenarios can say what is wrong with a large one.
@@ -53,4 +53,4 @@ std::variant<std::string, Problem> read_file(const std::string& file) {
 
 std::string file_name(const std::string& file) { return file == "-" ? "<stdin>" : file; }
 
-}  // namespace faultline::tools
+}  // namespace faultline

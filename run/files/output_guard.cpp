@@ -11,7 +11,7 @@
 #include "run/files/recording_files.hpp"
 #include "sim/core/output_file.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 namespace fs = std::filesystem;
@@ -158,4 +158,4 @@ bool is_output(const std::string& file) {
 
 bool has_outputs() { return guarded_files && !guarded_files->outputs.empty(); }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -11,7 +11,7 @@
 
 #include "run/console/usage.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// There is one at a time. Without one, the functions below do nothing.
 class OutputGuard {
@@ -42,4 +42,4 @@ bool is_output(const std::string& file);
 
 bool has_outputs();
 
-}  // namespace faultline::tools
+}  // namespace faultline

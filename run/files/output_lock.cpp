@@ -5,7 +5,7 @@
 
 #include "sim/core/hash.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// A directory takes only shared locks. So each command takes one, and then asks whether there is another.
 OutputLock::OutputLock(const std::filesystem::path& place)
@@ -35,4 +35,4 @@ short OutputLock::control(int command, short type) const {
   return fcntl(directory_, command, &lock) == 0 ? lock.l_type : short{F_UNLCK};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

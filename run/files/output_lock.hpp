@@ -5,7 +5,7 @@
 #pragma once
 #include <filesystem>
 
-namespace faultline::tools {
+namespace faultline {
 
 class OutputLock {
  public:
@@ -27,4 +27,4 @@ class OutputLock {
   bool is_held_by_another_ = true;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -2,7 +2,7 @@
 
 #include "run/files/files.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 std::variant<std::string, Problem> read_text_file(const std::string& file, StrayBytes stray) {
   auto bytes = read_file(file);
@@ -17,4 +17,4 @@ std::variant<std::string, Problem> text_of_file(std::string_view bytes, const st
   return std::get<std::string>(std::move(text));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -9,7 +9,7 @@
 #include "sim/core/text_file.hpp"
 #include "sim/scenario/problem.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Opens a file that may be too long to be read at once. Its bytes go through a TextStream. "-" is the standard input.
 std::variant<std::unique_ptr<std::istream>, Problem> open_file(const std::string& file);
@@ -21,4 +21,4 @@ std::variant<std::string, Problem> read_text_file(const std::string& file, Stray
 std::variant<std::string, Problem> text_of_file(std::string_view bytes, const std::string& file,
                                                 StrayBytes = StrayBytes::Refuse);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-namespace faultline::tools {
+namespace faultline {
 
 std::vector<std::filesystem::path> files_of_ranks(const std::filesystem::path& folder) {
   std::vector<std::filesystem::path> files;
@@ -25,4 +25,4 @@ bool is_written_by_rank(const std::filesystem::path& file) {
   return ending == ".recording" || ending == ".json" || ending == ".disk" || ending == ".pid" || ending == ".leader";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <vector>
 
-namespace faultline::tools {
+namespace faultline {
 
 /// The files in the folder for which is_written_by_rank() is true.
 std::vector<std::filesystem::path> files_of_ranks(const std::filesystem::path& folder);
@@ -14,4 +14,4 @@ bool has_recordings(const std::filesystem::path& folder);
 /// Does it have the name of a file that belongs to a recorded run, such as rank-0.disk?
 bool is_written_by_rank(const std::filesystem::path& file);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -9,7 +9,7 @@
 #include "run/files/output_guard.hpp"
 #include "sim/core/output_file.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 bool may_write(const std::filesystem::path& place) { return access(place.c_str(), W_OK) == 0; }
 }  // namespace
@@ -47,4 +47,4 @@ std::optional<std::string> write_file(const std::string& file, std::string_view 
   return output.commit();
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -3,7 +3,7 @@
 #include "run/console/problems.hpp"
 #include "run/files/files.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 bool write_or_complain(const std::string& file, const std::string& text, const Console& console) {
   const auto problem = write_file(file, text);
@@ -11,4 +11,4 @@ bool write_or_complain(const std::string& file, const std::string& text, const C
   return !problem;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -4,9 +4,9 @@
 
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Writes the file. Reports an error and returns false if that fails.
 bool write_or_complain(const std::string& file, const std::string& text, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -11,7 +11,7 @@
 #include "run/console/standby.hpp"
 #include "sim/core/lack_of_memory.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// The names under which the checkers of the deployment may be known.
@@ -79,4 +79,4 @@ std::variant<Loaded, NotLoaded> try_to_load(const std::string& file,
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

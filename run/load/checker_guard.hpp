@@ -12,7 +12,7 @@
 #include "run/console/usage.hpp"
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// property_names(). In a WatchedCommand, it throws CheckerError if a checker crashes.
 std::set<std::string> guarded_property_names(const Deployment&);
@@ -27,4 +27,4 @@ struct NotLoaded {
 std::variant<Loaded, NotLoaded> try_to_load(const std::string& file,
                                             const std::function<std::variant<Loaded, std::vector<Problem>>()>& loader);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -16,7 +16,7 @@
 #include "sim/scenario/file/version.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 using json_text::Document;
@@ -130,4 +130,4 @@ Problem at_source(const std::vector<ScenarioSource>& sources, const Problem& pro
   return located;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -9,7 +9,7 @@
 
 #include "sim/scenario/problem.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct ScenarioSource {
   std::string file, text;
@@ -27,4 +27,4 @@ std::string merged(const std::vector<ScenarioSource>&);
 /// Returns the problem with the file and the line that its value comes from.
 Problem at_source(const std::vector<ScenarioSource>&, const Problem&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -12,7 +12,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines/machine_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// Equal names of functions are not enough: a set and a counter both have "add" and "read".
@@ -146,4 +146,4 @@ std::vector<HistoryRulesProblem> find_wrong_history_rules(const Scenario& scenar
   return problems;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -5,7 +5,7 @@
 
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct HistoryRulesProblem {
   std::string pointer{}, message{};
@@ -15,4 +15,4 @@ struct HistoryRulesProblem {
 /// have found no problem in "machines".
 std::vector<HistoryRulesProblem> find_wrong_history_rules(const Scenario&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -11,7 +11,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines/machine_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// Adds NAME for each $NAME and ${NAME}.
@@ -74,4 +74,4 @@ void warn_of_literal_texts(const Loaded& loaded, const Console& console) {
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

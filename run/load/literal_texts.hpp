@@ -3,7 +3,7 @@
 #include "run/console/console.hpp"
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Warns on the error stream:
 /// - of each variable such as $HOME in the commands or the environment of a group. Only names in capital letters count.
@@ -11,4 +11,4 @@ namespace faultline::tools {
 /// - of each text in "ready", "leader", "follower" and "forbid" that looks like a regular expression.
 void warn_of_literal_texts(const Loaded&, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

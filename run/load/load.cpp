@@ -30,7 +30,7 @@
 #include "sim/scenario/json_text.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// Finds the names in a scenario that this program does not know. Other parts of the scenario may be wrong. Then it
@@ -328,9 +328,9 @@ static std::variant<Loaded, std::vector<Problem>> load_any_format(std::string te
   return load_sources(std::move(text), file, sets, needs);
 }
 
-static std::variant<Loaded, std::vector<Problem>> load_scenario_file(const std::string& file,
-                                                                     const std::vector<std::string>& sets,
-                                                                     HostNeeds needs) {
+static std::variant<Loaded, std::vector<Problem>> load_json_file(const std::string& file,
+                                                                 const std::vector<std::string>& sets,
+                                                                 HostNeeds needs) {
   auto text = read_file(file);
   if (auto* problem = std::get_if<Problem>(&text)) {
     std::error_code none;
@@ -346,17 +346,17 @@ std::variant<Loaded, std::vector<Problem>> load_text(std::string text, const std
 }
 
 std::variant<Loaded, std::vector<Problem>> load(const std::string& file, const std::vector<std::string>& sets) {
-  return load_scenario_file(file, sets, {});
+  return load_json_file(file, sets, {});
 }
 
 std::variant<Loaded, std::vector<Problem>> load_with_inputs(const std::string& file,
                                                             const std::vector<std::string>& sets) {
-  return load_scenario_file(file, sets, {.inputs = true});
+  return load_json_file(file, sets, {.inputs = true});
 }
 
 std::variant<Loaded, std::vector<Problem>> load_without_running(const std::string& file,
                                                                 const std::vector<std::string>& sets) {
-  return load_scenario_file(file, sets, {.inputs = true, .machines = false});
+  return load_json_file(file, sets, {.inputs = true, .machines = false});
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

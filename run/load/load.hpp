@@ -10,7 +10,7 @@
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct Loaded {
   std::string file, text;  ///< the text after every --set
@@ -26,4 +26,4 @@ std::variant<Loaded, std::vector<Problem>> load(const std::string& file, const s
 std::variant<Loaded, std::vector<Problem>> load_text(std::string text, const std::string& file,
                                                      const std::vector<std::string>& sets = {});
 
-}  // namespace faultline::tools
+}  // namespace faultline

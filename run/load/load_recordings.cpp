@@ -6,7 +6,7 @@
 #include "sim/scenario/file/read.hpp"
 #include "sim/scenario/maelstrom_workload.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 std::string only_one_rank(const std::string& file) {
   return file + " is the recording of only one rank: give the directory that contains it";
@@ -68,4 +68,4 @@ std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const 
   return Recorded{std::move(loaded), head.seed, std::move(recordings)};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -6,7 +6,7 @@
 #include "run/load/load.hpp"
 #include "sim/recording/recording.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// A recorded run: its scenario, its seed, and a recording for each process.
 struct Recorded {
@@ -24,4 +24,4 @@ std::variant<std::vector<Recording>, std::string> read_recordings(const std::fil
 /// Returns the recorded run, for a replay. If that is impossible, returns a sentence, or the problems of its scenario.
 std::variant<Recorded, std::string, std::vector<Problem>> load_recordings(const std::string& folder);
 
-}  // namespace faultline::tools
+}  // namespace faultline

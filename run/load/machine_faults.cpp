@@ -6,7 +6,7 @@
 #include "sim/fault/syscall_site.hpp"
 #include "sim/scenario/machines/host_names.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::optional<TriggerProblem> check_call_fault(const Fault& fault, CallFault::Effect effect, std::size_t line) {
@@ -103,4 +103,4 @@ std::optional<TriggerProblem> check_machine_fault(const Scenario& scenario, std:
   return {};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

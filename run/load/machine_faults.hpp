@@ -4,9 +4,9 @@
 
 #include "sim/scenario/file/check_triggers.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Returns why this line of the scenario's faults could not act as written, if so.
 std::optional<TriggerProblem> check_machine_fault(const Scenario&, std::size_t line);
 
-}  // namespace faultline::tools
+}  // namespace faultline

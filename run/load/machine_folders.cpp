@@ -8,7 +8,7 @@
 #include "sim/scenario/machines/machine_text.hpp"
 #include "sim/scenario/machines/machines.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 using json_text::JsonType;
@@ -84,4 +84,4 @@ std::string with_folders_relative_to(const std::string& text, const std::string&
   });
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

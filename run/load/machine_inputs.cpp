@@ -2,7 +2,7 @@
 
 #include "run/system/system_under_test.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 std::vector<Problem> find_missing_inputs(const Loaded& loaded) {
   return system_of(loaded.scenario).find_missing_inputs(loaded);
@@ -16,4 +16,4 @@ bool changes_machines(const Loaded& asked) {
          stored->scenario.host != asked.scenario.host;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -6,7 +6,7 @@
 
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Finds the programs, prepared files and variables that the machines need and that are missing.
 std::vector<Problem> find_missing_inputs(const Loaded&);
@@ -22,4 +22,4 @@ std::variant<Loaded, std::vector<Problem>> load_without_running(const std::strin
 /// Do the machines differ from those in the scenario's file? They are no sandbox, so `serve` refuses that.
 bool changes_machines(const Loaded& asked);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -10,7 +10,7 @@
 #include "sim/fault/fault.hpp"
 #include "sim/scenario/link_rules.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 using namespace std::chrono_literals;
@@ -118,4 +118,4 @@ std::vector<ScenarioError> find_excessive_rates(const Scenario& s, const std::ve
   return problems;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

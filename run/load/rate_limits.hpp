@@ -8,7 +8,7 @@
 
 #include "sim/engine/workload.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// The parameters whose timer comes again and again until the run ends. Other times may be as short
 /// as they like, because their timers stop or their times grow.
@@ -43,4 +43,4 @@ inline constexpr std::string_view endless_periods[] = {"AntiEntropy.period",
 /// the scenario.
 std::vector<ScenarioError> find_excessive_rates(const Scenario&, const std::vector<WorkPlan>& plans);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -11,7 +11,7 @@
 #include "sim/scenario/file/set.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 using namespace std::string_literals;
@@ -172,4 +172,4 @@ void advise_on_missing_ids(const std::vector<std::string>& sets, std::vector<Pro
       "those that vote, as in --vary 'protocol.parameters.Raft.members=[0,1,2],[0,1,2,3,4]'";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

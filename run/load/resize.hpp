@@ -6,7 +6,7 @@
 
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Loads the scenario with the servers of its file, and then removes the last ones. The clients get the ids behind the
 /// remaining servers. Returns nothing if the settings do not ask for fewer servers, if the last process has no region,
@@ -25,4 +25,4 @@ std::optional<std::string> warning_of_shifted_ids(const std::string& text, const
 /// If a setting has changed the number of processes, and the file names ids that are gone, this says what works.
 void advise_on_missing_ids(const std::vector<std::string>& sets, std::vector<Problem>&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

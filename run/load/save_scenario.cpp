@@ -13,7 +13,7 @@
 #include "sim/core/safe_text.hpp"
 #include "sim/scenario/file/version.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 bool file_has_scenario(const std::string& file, const std::string& text) {
@@ -67,4 +67,4 @@ std::optional<std::string> write_scenario_file(const std::string& file, const st
   return write_file(file, with_checksum(with_folders_relative_to(scenario, file), Writes::Scenario));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

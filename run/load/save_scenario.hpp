@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace faultline::tools {
+namespace faultline {
 
 struct SavedScenario {
   std::string file;  ///< after a problem: the draft, or empty
@@ -34,4 +34,4 @@ class EarlyFolder {
 /// Writes the scenario to the file that the user has named. Returns a sentence if that fails.
 std::optional<std::string> write_scenario_file(const std::string& file, const std::string& text);
 
-}  // namespace faultline::tools
+}  // namespace faultline

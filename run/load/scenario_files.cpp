@@ -9,7 +9,7 @@
 #include "run/files/read_text.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 namespace fs = std::filesystem;
 
@@ -112,4 +112,4 @@ std::string where_scenarios_are(const std::string& missing) {
   return "; Faultline's scenarios are in " + folder;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

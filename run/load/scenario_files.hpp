@@ -5,7 +5,7 @@
 
 #include "run/console/console.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Replaces each folder by the scenario files in it and in its folders, in alphabetical order. Leaves out the files
 /// beside scenarios that are no scenarios, such as the schema, unless `paths` is such a file alone. So `scenarios` and
@@ -22,4 +22,4 @@ std::string scenario_folder();
 /// For a file that does not exist: where Faultline has a scenario of this name, or all its scenarios. Ends a sentence.
 std::string where_scenarios_are(const std::string& missing);
 
-}  // namespace faultline::tools
+}  // namespace faultline

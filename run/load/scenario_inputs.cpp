@@ -10,7 +10,7 @@
 #include "sim/scenario/file/read.hpp"
 #include "sim/scenario/file/set.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 void note_inputs_of_scenario(const std::string& file, const std::vector<std::string>& sets) {
   note_input(file);
@@ -38,4 +38,4 @@ void note_scenarios(const std::vector<std::string>& files, const std::vector<std
   for (const std::string& file : files) note_inputs_of_scenario(file, sets);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

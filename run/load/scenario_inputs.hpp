@@ -5,7 +5,7 @@
 
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Calls note_input() for each file that load() would read. It only reads text, so it compiles no program and calls no
 /// algorithm or checker. It ignores the problems of the file, because load() reports them.
@@ -15,4 +15,4 @@ void note_inputs_of_scenario(const std::string& file, const std::vector<std::str
 /// one is run.
 void note_scenarios(const std::vector<std::string>& files, const std::vector<std::string>& sets);
 
-}  // namespace faultline::tools
+}  // namespace faultline

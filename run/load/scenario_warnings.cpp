@@ -7,7 +7,7 @@
 #include "sim/scenario/file/set.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// The quoted keys of the object at the place of the shorthand, apart from the key for which the short form stands.
@@ -57,4 +57,4 @@ void warn_of_scenario(const Loaded& loaded, const Console& console) {
   for (const std::string& note : loaded.notes) tell_note(loaded, note, console);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

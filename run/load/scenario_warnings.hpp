@@ -6,7 +6,7 @@
 #include "run/console/console.hpp"
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// A warning for each setting such as "processes=3" that replaces an object of the text, and so drops its other keys.
 /// `text` is the scenario before all settings, and `last` after them.
@@ -18,4 +18,4 @@ void warn_of_scenario(const Loaded&, const Console&);
 /// Prints one of Loaded::notes.
 void tell_note(const Loaded&, const std::string& note, const Console&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

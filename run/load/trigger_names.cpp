@@ -7,7 +7,7 @@
 #include "sim/process/type_names.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::string owner_of_type(TriggerEvent event) {
@@ -70,4 +70,4 @@ std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> pl
   return problems;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -7,7 +7,7 @@
 #include "sim/process/deployment.hpp"
 #include "sim/scenario/file/check_triggers.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Also finds the messages and timers that no module of the deployment has, if it has a main stack.
 /// `machine_roles` are those that the scenario's machines declare.
@@ -17,4 +17,4 @@ std::vector<TriggerProblem> find_unknown_trigger_names(std::span<const Fault> pl
 /// An error message if the target names a role that does not exist.
 std::optional<std::string> why_unknown_role(const Target&, const std::set<std::string>& machine_roles);
 
-}  // namespace faultline::tools
+}  // namespace faultline

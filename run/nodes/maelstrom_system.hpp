@@ -2,7 +2,7 @@
 #pragma once
 #include "run/system/system_under_test.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Nodes in WebAssembly. They are actors whose code is in a file.
 class MaelstromSystem : public SystemUnderTest {
@@ -12,4 +12,4 @@ class MaelstromSystem : public SystemUnderTest {
   std::optional<std::string> why_program_is_invalid(const Scenario&) const override;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

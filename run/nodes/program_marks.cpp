@@ -7,7 +7,7 @@
 #include "run/nodes/programs.hpp"
 #include "run/system/system_under_test.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 void add_marks_of_programs(const Scenario& scenario, TriedByCampaign& tried) {
   for (const std::string& file : system_of(scenario).program_files(scenario)) {
@@ -20,4 +20,4 @@ void add_marks_of_programs(const Scenario& scenario, TriedByCampaign& tried) {
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -18,7 +18,7 @@
 #include "sim/core/words.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// Returns 0 if there is no such file.
@@ -103,4 +103,4 @@ void check_programs(const Scenario& s, std::uint64_t hash) {
   if (hash_of_programs(s) != hash) throw_program_changed(s);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

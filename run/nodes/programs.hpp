@@ -8,7 +8,7 @@
 #include "run/system/program_changed.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Replaces the name of each program by its path, and calls note_input() for it. `file` has the scenario.
 ///
@@ -29,4 +29,4 @@ std::uint64_t hash_of_programs(const Scenario&);
 /// so it would then be taken for a result of another program.
 void check_programs(const Scenario&, std::uint64_t hash);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -7,7 +7,7 @@
 #include "run/regression/variation.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 namespace regression_effort {
 
@@ -95,4 +95,4 @@ std::uint64_t most_events_of_variation(const Scenario& saved, std::uint64_t even
   return most_events_of_longer_run(events);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

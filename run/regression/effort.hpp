@@ -8,7 +8,7 @@
 
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Adds to the `host` of a failure how often its variations fail too. Takes at most half of `shrinking_time`. `events`
 /// are those of its own run.
@@ -24,4 +24,4 @@ std::vector<Time> ends_of_longer_runs(const Scenario& saved);
 std::uint64_t most_events_of_longer_run(std::uint64_t events);
 std::uint64_t most_events_of_variation(const Scenario& saved, std::uint64_t events);
 
-}  // namespace faultline::tools
+}  // namespace faultline

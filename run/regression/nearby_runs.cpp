@@ -16,7 +16,7 @@
 #include "sim/scenario/file/write.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::vector<std::string> sets_for_variation(const Loaded& saved, const Scenario& varied) {
@@ -157,4 +157,4 @@ void run_nearby(const Loaded& saved, const NearbyRuns& runs, unsigned jobs, std:
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

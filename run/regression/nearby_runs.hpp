@@ -6,7 +6,7 @@
 
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// The result of a longer run or a variation.
 struct NearbyRun {
@@ -45,4 +45,4 @@ struct NearbyRuns {
 void run_nearby(const Loaded& saved, const NearbyRuns&, unsigned jobs, std::uint64_t snapshot_memory,
                 const std::function<bool()>& goes_on);
 
-}  // namespace faultline::tools
+}  // namespace faultline

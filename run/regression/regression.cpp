@@ -10,7 +10,7 @@
 #include "run/regression/saved_findings.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 bool is_named_as_violated(const Expect& saved, const Finding& f) {
   return std::ranges::any_of(saved.properties, [&](const auto& named) {
@@ -125,4 +125,4 @@ std::string judge_up_to_until(const Scenario& s, RunResult& result) {
   return line;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

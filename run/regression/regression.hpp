@@ -5,7 +5,7 @@
 #include "check/judge/expected.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Judges the run of such a file again: it is as expected if nothing is violated and no limit is missed. A small
 /// scenario often exercises too little for the verdict "ok", so "inconclusive" passes too, unless the run could not
@@ -26,4 +26,4 @@ std::string judge_up_to_until(const Scenario&, RunResult&);
 /// Marks the result as not fixed or inconclusive, and returns the last line of the report.
 std::string fail_regression(RunResult&, Verdict, const std::string& why);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -8,7 +8,7 @@
 #include "run/regression/regression.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 bool leaves_open(const Expect& saved, const Finding& f) {
   if (f.verdict != Verdict::Inconclusive || f.reason == Reason::NotExercised || f.reason == Reason::BrokenAssumption)
@@ -50,4 +50,4 @@ bool lacks_needed_synchrony(const Loaded& loaded, const RunResult& result) {
          !has(held(result.facts), Needs::Synchrony);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

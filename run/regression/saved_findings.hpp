@@ -4,7 +4,7 @@
 
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Has the run left it open whether a violation that the file names is still there?
 bool leaves_open(const Expect& saved, const Finding&);
@@ -25,4 +25,4 @@ bool has_excused_violation(const RunResult&);
 /// Does the protocol assume a bound on delays that the run has exceeded?
 bool lacks_needed_synchrony(const Loaded&, const RunResult&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -12,7 +12,7 @@
 #include "sim/scenario/machines/machines.hpp"
 #include "sim/scenario/reseed.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// People change timeouts by round factors, so these come first, the roundest at the front.
@@ -335,4 +335,4 @@ Scenario vary_saved_run(const Scenario& saved, std::uint64_t number, const std::
   return SavedRunVariation(std::move(varied), number).with_boot_seed(boot_seed);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -10,7 +10,7 @@
 
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// A longer run is neither extended nor moved, so that no product overflows.
 inline constexpr Duration longest_varied_run = std::chrono::hours(24 * 365);
@@ -23,4 +23,4 @@ Scenario vary_saved_run(const Scenario&, std::uint64_t number, const std::set<st
 /// Imitates a rebuild after which the programs start more slowly, by moving the faults and requests to an earlier time.
 Scenario with_timing_drift(const Scenario&, std::uint64_t number);
 
-}  // namespace faultline::tools
+}  // namespace faultline

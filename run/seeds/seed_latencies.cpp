@@ -4,7 +4,7 @@
 
 #include "sim/scenario/limits.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 Duration with_three_digits(Duration time) {
@@ -86,4 +86,4 @@ void add_seed_latencies(const SeedLatencies& part, SeedLatencies& all) {
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -7,7 +7,7 @@
 
 #include "check/measure/waits.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// One percentile of one operation, such as p99 of Put, in many runs.
 struct PercentileOverSeeds {
@@ -39,4 +39,4 @@ struct SeedLatencies {
 SeedLatencies latencies_of_run(const Measurements&, std::uint64_t seed);
 void add_seed_latencies(const SeedLatencies& part, SeedLatencies& all);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -19,7 +19,7 @@
 #include "sim/engine/machine_cannot_start.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// "blocked: 3 processes wait for process 0, which ..."
@@ -224,4 +224,4 @@ int exit_code(const SeedRuns& all) {
   return all.unexpected > 0 || all.interrupted ? open_question : as_expected;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

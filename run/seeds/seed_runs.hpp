@@ -8,7 +8,7 @@
 #include "run/seeds/seed_latencies.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// The verdicts of one property over all seeds.
 struct PropertyRow {
@@ -59,11 +59,6 @@ SeedRuns run_seeds(const Loaded&, std::uint64_t first, std::uint64_t last, unsig
 /// `interrupted` and `real_seconds` as they are.
 void add_seed_runs(const SeedRuns& part, SeedRuns& all);
 
-/// Returns the command line that repeats the run with `seed`.
-using CommandForSeed = std::function<std::string(std::uint64_t seed)>;
-
-void print_seed_runs(const Loaded&, const SeedRuns&, const CommandForSeed&, bool quiet, const Console&);
-std::string seed_runs_json(const Loaded&, const SeedRuns&, const CommandForSeed&);
 int exit_code(const SeedRuns&);
 
 /// The result of running many seeds in workers that may crash.
@@ -74,4 +69,4 @@ struct GuardedSeedRuns {
   int code = as_expected;  ///< for this trouble; with own_failure, `runs` is incomplete
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -8,7 +8,7 @@
 #include "run/files/checksum.hpp"
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 bool is_picture(const std::string& path) { return path.ends_with(".svg"); }
 }  // namespace
@@ -37,4 +37,4 @@ std::optional<std::string> write_history_file(const std::optional<ClientHistory>
   return write_file(path, text);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -11,7 +11,7 @@
 #include "sim/engine/workload.hpp"
 #include "sim/scenario/file/deploy.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 constexpr std::uint64_t events_of_probe = 50'000;  // a longer run is compared by its beginning
@@ -221,4 +221,4 @@ std::vector<std::string> find_costly_defaults(const Scenario& scenario, const De
   return std::move(search.sentences);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

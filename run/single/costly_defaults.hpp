@@ -9,11 +9,11 @@
 
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Returns a sentence for each default without which p50, p90 or p99 of the latency is much shorter. The result must be
 /// that of the scenario, and measured. Stops early if `stop` becomes true.
 std::vector<std::string> find_costly_defaults(const Scenario&, const Deployment&, const RunResult&,
                                               const std::atomic<bool>* stop);
 
-}  // namespace faultline::tools
+}  // namespace faultline

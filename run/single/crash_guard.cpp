@@ -13,7 +13,7 @@
 #include "run/console/usage.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 bool program_has_crashed = false;  // this process is the copy of one that has
@@ -174,4 +174,4 @@ std::string handler_failure(const RunResult& result) {
   return kind == FailureKind::Exception ? result.failure : "";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -8,7 +8,7 @@
 #include "run/console/console.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Does the work, and returns its ExitCode. After a crash it does the work again, with `is_again` set. The work makes
 /// its runs with run_guarded() or rehearsed(), in one thread if is_rehearsing(). `at_once` rehearses from the
@@ -34,4 +34,4 @@ bool may_be_saved_crash(const Scenario&);
 /// What went wrong in a handler, such as "process 0 at 5ms: ...". Returns "" if all handlers did their work.
 std::string handler_failure(const RunResult&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

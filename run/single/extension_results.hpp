@@ -6,7 +6,7 @@
 #include "run/console/console.hpp"
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct RegressionReport {
   std::string text{};  ///< the end of the text report
@@ -24,4 +24,4 @@ class RunTimeline {
   virtual std::vector<std::string> explain(const RunResult&, const Console* console) const = 0;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

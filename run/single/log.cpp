@@ -10,7 +10,7 @@
 #include "sim/fault/fault.hpp"
 #include "sim/fault/machine_event.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 spdlog::level::level_enum level_of(Kind kind) {
@@ -89,4 +89,4 @@ void Log::add(const Record& r) {
   logger_->log(level, spdlog::string_view_t(line));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

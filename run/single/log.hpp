@@ -13,7 +13,7 @@ namespace spdlog {
 class logger;
 }
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Prints a line for each record: simulated time, number, process, module, event. Level "warn" has faults, crashes and
 /// errors; "info" also requests, indications and notes; "debug" also messages; "trace" has everything.
@@ -38,4 +38,4 @@ class Log final : public Sink {
   std::deque<RecordId> in_order_;  // of `sent_`
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -17,7 +17,7 @@
 #include "sim/engine/machine_cannot_start.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 bool wants_measurements(const ScenarioRunOptions& options, const Scenario& scenario) {
@@ -297,4 +297,4 @@ int exit_code(const RunResult& result) {
   return result.verdict == Verdict::Inconclusive && !misses_limit ? open_question : not_expected;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -14,7 +14,7 @@
 #include "sim/recording/replay.hpp"
 #include "sim/recording/scheduled.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct ScenarioRunOptions {
   std::uint64_t seed = 1;
@@ -80,4 +80,4 @@ void judge_against(const Expect&, RunResult&);
 /// The exit code of the program for this result.
 int exit_code(const RunResult&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -11,7 +11,7 @@
 #include "sim/recording/recorded_trace.hpp"
 #include "sim/scenario/file/write.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 constexpr std::size_t longest_reason = 160;
@@ -143,4 +143,4 @@ std::string reason_of(const std::runtime_error& of_execution) {
   return "its execution fails in this program (" + shortened(of_execution.what(), longest_reason) + ")";
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

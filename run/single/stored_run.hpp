@@ -10,7 +10,7 @@
 #include "sim/scenario/problem.hpp"
 #include "sim/trace/trace_file.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct StoredRun {
   std::string path;
@@ -41,4 +41,4 @@ std::string reason_of(const std::vector<Problem>& of_scenario);
 std::string reason_of(const ReplayDivergence&, const std::string& folder);
 std::string reason_of(const std::runtime_error& of_execution);
 
-}  // namespace faultline::tools
+}  // namespace faultline

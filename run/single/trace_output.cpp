@@ -2,7 +2,7 @@
 
 #include "run/console/problems.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 TraceOutput::TraceOutput(std::string target, const Console& console) : target_(std::move(target)), console_(console) {
   if (!target_.empty()) file_.emplace(target_, OutputFile::Unfinished::Keep);
@@ -35,4 +35,4 @@ bool TraceOutput::give_up(const std::string& problem) {
   return false;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -7,7 +7,7 @@
 #include "run/single/trace_sink.hpp"
 #include "sim/core/output_file.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// The trace of a run that is killed stays as far as it goes, and so does an older trace (OutputFile::Unfinished).
 /// Make this object outside of guarded(), so that the second try after a crash writes to the same file.
@@ -34,4 +34,4 @@ class TraceOutput {
   std::optional<TraceSink> sink_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -5,7 +5,7 @@
 #include "sim/scenario/file/write.hpp"
 #include "sim/trace/trace_file.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Writes every record to a trace file.
 class TraceSink final : public Sink {
@@ -23,4 +23,4 @@ class TraceSink final : public Sink {
   TraceWriter writer_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -7,7 +7,7 @@
 #include "run/trace/text.hpp"
 #include "sim/recording/scheduled.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// Keeps copies of the records of the current event.
@@ -147,4 +147,4 @@ std::optional<Divergence> find_divergence(const Loaded& loaded, std::uint64_t se
   });
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

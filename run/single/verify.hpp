@@ -8,7 +8,7 @@
 #include "run/system/system_under_test.hpp"
 #include "sim/engine/simulator.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// The first difference of two runs with the same scenario and seed.
 struct Divergence {
@@ -27,4 +27,4 @@ struct Divergence {
 std::optional<Divergence> find_divergence(const Loaded&, std::uint64_t seed, const std::atomic<bool>& stop,
                                           Sink* watcher = nullptr);
 
-}  // namespace faultline::tools
+}  // namespace faultline

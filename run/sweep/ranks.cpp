@@ -16,7 +16,7 @@
 #include "sim/core/codec.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// A Combination, with the text in place of the scenario.
@@ -131,4 +131,4 @@ void do_beside_rank(const Ranks& ranks, const std::function<void()>& work) {
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

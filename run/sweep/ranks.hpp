@@ -9,7 +9,7 @@
 #include "faults/process/workers.hpp"
 #include "run/sweep/sweep.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// cli/mpi/spread.cpp fills this in.
 struct Ranks {
@@ -34,4 +34,4 @@ Workers::Work work_of_order(const std::string& order);
 /// Does the work in a fork, and keeps rank 0 alive however long it takes. The work can only print. Ctrl-C ends it.
 void do_beside_rank(const Ranks&, const std::function<void()>& work);
 
-}  // namespace faultline::tools
+}  // namespace faultline

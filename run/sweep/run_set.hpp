@@ -4,7 +4,7 @@
 #include <iterator>
 #include <map>
 
-namespace faultline::tools {
+namespace faultline {
 
 /// No number may be the greatest std::uint64_t.
 class RunSet {
@@ -45,4 +45,4 @@ class RunSet {
   std::uint64_t size_ = 0;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -11,7 +11,7 @@
 #include "sim/core/lack_of_memory.hpp"
 #include "sim/engine/machine_cannot_start.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 // ---- SeedRuns as bytes. The codec takes no floating-point numbers and no arrays of C.
@@ -192,4 +192,4 @@ std::string answer_for_seeds(const Loaded& loaded, std::string_view task) {
   return codec::encode(sent);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -6,7 +6,7 @@
 #include "run/seeds/seed_runs.hpp"
 #include "run/sweep/ranks.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// As run_seeds() within guarded(), with the same result.
 GuardedSeedRuns run_seeds_on_ranks(const Ranks&, const Loaded&, std::uint64_t first, std::uint64_t last,
@@ -15,4 +15,4 @@ GuardedSeedRuns run_seeds_on_ranks(const Ranks&, const Loaded&, std::uint64_t fi
 /// Runs a task, in a worker.
 std::string answer_for_seeds(const Loaded&, std::string_view task);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -30,7 +30,7 @@
 #include "sim/scenario/file/version.hpp"
 #include "sim/scenario/json_text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 /// Splits the text at a separator, but not inside of brackets or quotes.
@@ -269,4 +269,4 @@ void make_missing_runs(const Sweep& sweep, const RunSet& done, const SweepOption
     if (run.row && options.row) options.row(*run.row);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -15,7 +15,7 @@
 #include "run/load/load.hpp"
 #include "run/sweep/run_set.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// A setting of the scenario and the values that it takes. Several settings that change together are joined by "+", and
 /// so are their values.
@@ -106,4 +106,4 @@ std::string answer_for_run(const Sweep&, const SweepColumns&, std::uint64_t numb
 /// A sweep measures; it does not look for runs that hang. So the limits are those of the machine.
 WorkLimits limits_of_machine();
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -11,7 +11,7 @@
 #include "sim/core/safe_text.hpp"
 #include "sim/core/units.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::optional<double> number_in(const std::string& text) {
@@ -152,4 +152,4 @@ std::string csv_line_of(const SweepColumns::Cells& cells) {
   return line + '\n';
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

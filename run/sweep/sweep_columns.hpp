@@ -9,7 +9,7 @@
 
 #include "run/sweep/sweep.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Cells are as a spreadsheet shows them: without quotes, and with the ' that keeps a text from being a formula.
 class SweepColumns {
@@ -61,4 +61,4 @@ class SweepColumns {
 /// The line of CSV with these cells, and its line break.
 std::string csv_line_of(const SweepColumns::Cells&);
 
-}  // namespace faultline::tools
+}  // namespace faultline

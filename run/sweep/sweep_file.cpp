@@ -10,7 +10,7 @@
 #include "sim/core/safe_text.hpp"
 #include "sim/core/text_file.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 class SweepReader {
@@ -216,4 +216,4 @@ std::expected<SweepFile, std::string> read_sweep_file(const Sweep& sweep, std::i
   return std::move(reader.file);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

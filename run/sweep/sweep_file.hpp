@@ -14,7 +14,7 @@
 #include "run/sweep/sweep.hpp"
 #include "run/sweep/text_end.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 inline constexpr std::size_t longest_sweep_line = 1 << 20;
 
@@ -42,4 +42,4 @@ std::expected<SweepFile, std::string> read_sweep_file(const Sweep&, std::istream
                                                       const std::function<void(SweepRow)>& take,
                                                       const std::optional<std::string>& trusted = {});
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -7,7 +7,7 @@
 #include "run/console/usage.hpp"
 #include "sim/core/output_file.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 SweepOutput::SweepOutput(const Sweep& sweep, std::string path, const std::function<void(SweepRow)>& take)
     : sweep_(sweep),
@@ -82,4 +82,4 @@ void SweepOutput::write(std::string_view text) {
   throw Misuse{path_ + " cannot be written: " + why + ". The same command resumes the sweep"};
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -5,7 +5,7 @@
 #include "run/sweep/sweep_columns.hpp"
 #include "run/sweep/sweep_file.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Each function throws Misuse if the file cannot be read or written.
 class SweepOutput {
@@ -38,4 +38,4 @@ class SweepOutput {
   bool needs_line_break_ = false, is_new_ = false;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -5,7 +5,7 @@
 
 #include "run/sweep/values.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::size_t place_of_run_value(std::string_view name) {
@@ -46,4 +46,4 @@ const std::vector<SweepRow>& SweepResults::sorted_rows() {
   return rows_;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -5,7 +5,7 @@
 
 #include "run/sweep/sweep.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Medians and quartiles are of the first seeds of each combination, and of at most so many.
 inline constexpr std::uint64_t most_seeds_for_quartiles = 100'000;
@@ -49,4 +49,4 @@ class SweepResults {
   std::optional<SweepRow> first_crash_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -5,7 +5,7 @@
 
 #include "sim/core/characters.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 std::string bytes_between(std::istream& in, std::uint64_t begin, std::uint64_t end) {
@@ -56,4 +56,4 @@ TextEnd end_of_text(std::istream& bytes) {
   return end;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -7,7 +7,7 @@
 
 #include "sim/core/text_file.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct TextEnd {
   TextEncoding encoding = TextEncoding::Utf8;
@@ -22,4 +22,4 @@ struct TextEnd {
 /// The stream must be able to seek, and is at its beginning afterwards.
 TextEnd end_of_text(std::istream& bytes);
 
-}  // namespace faultline::tools
+}  // namespace faultline

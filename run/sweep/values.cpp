@@ -9,7 +9,7 @@
 #include "check/measure/spread.hpp"
 #include "check/measure/waits.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 std::string column_name(const RunValue& v) { return v.unit.empty() ? v.name : v.name + "_" + v.unit; }
 
@@ -178,4 +178,4 @@ std::vector<RunValue> values_of(const RunResult& run, const std::vector<std::str
   return values;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -7,7 +7,7 @@
 
 #include "run/single/run_scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Which of two numbers is that of the better system. A value that ranks systems never gets better with a longer fault
 /// or a dead service. If a run lacks such a value, that is worse than any number.
@@ -43,4 +43,4 @@ std::optional<std::pair<std::string, std::string>> protocol_metric_named(std::st
 /// algorithm, such as "Rumour". In the place of a type, `messages` may have a name for the two functions above.
 std::vector<RunValue> values_of(const RunResult&, const std::vector<std::string>& messages = {});
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -4,7 +4,7 @@
 
 #include "sim/engine/simulator.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct LongestQueue {
   std::uint64_t events = 0;  ///< without the one that the process was handling
@@ -40,4 +40,4 @@ class QueueWatcher {
   LongestQueue longest_;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

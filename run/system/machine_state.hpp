@@ -7,7 +7,7 @@
 
 #include "sim/core/types.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 struct MachineLogLine {
   Time at{};
@@ -43,4 +43,4 @@ struct MachineSummary {
   std::optional<MachineLogLine> almost_ready{};  ///< the first line that has this text, if capital letters do not count
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

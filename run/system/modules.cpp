@@ -2,7 +2,7 @@
 
 #include <stdexcept>
 
-namespace faultline::tools {
+namespace faultline {
 
 Modules& modules() {
   static Modules registry;
@@ -16,4 +16,4 @@ const RunExtensions& run_extensions() {
   return *all.run_extensions;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -21,21 +21,21 @@ namespace faultline {
 class Judge;
 struct Trace;
 
-namespace tools {
-
-class Command;
 class RunTimeline;
 class SystemUnderTest;
 struct Console;
 struct GuardedSeedRuns;
 struct Loaded;
-struct MachineOptions;
 struct Ranks;
 struct RegressionReport;
-struct RunArguments;
 struct RunResult;
 struct ScenarioRunOptions;
 struct SeedRuns;
+namespace cli {
+class Command;
+struct MachineOptions;
+struct RunArguments;
+}  // namespace cli
 
 /// Another kind of file that stands for a scenario.
 struct ScenarioFormat {
@@ -48,15 +48,15 @@ struct ScenarioFormat {
 
 /// The options of `run` whose code is outside the core.
 struct RunExtensions {
-  RegressionReport (*check_regression)(const RunArguments&, const Loaded&, RunResult&, const Console&);
+  RegressionReport (*check_regression)(const cli::RunArguments&, const Loaded&, RunResult&, const Console&);
   std::shared_ptr<RunTimeline> (*make_timeline)(const Scenario&);
   bool (*is_history_file)(const std::string& path);
   std::optional<std::string> (*write_history)(const Judge&, const std::string& path);
   GuardedSeedRuns (*run_seeds_on_ranks)(const Ranks&, const Loaded&, std::uint64_t first, std::uint64_t last,
                                         const std::function<void(const SeedRuns&)>& progress, bool measure);
   Scenario (*without_process)(const Scenario&, ProcessId);
-  void (*locate_stop)(MachineOptions&, const Loaded&, std::uint64_t seed);
-  std::shared_ptr<void> (*stop_actors)(const RunArguments&, const Loaded&, const Console&, ScenarioRunOptions&);
+  void (*locate_stop)(cli::MachineOptions&, const Loaded&, std::uint64_t seed);
+  std::shared_ptr<void> (*stop_actors)(const cli::RunArguments&, const Loaded&, const Console&, ScenarioRunOptions&);
 };
 
 /// Only the partial program of a clone has these (cli/on_demand/on_demand.cpp). Unless the program already contains
@@ -71,7 +71,7 @@ struct OnDemandBuild {
 };
 
 struct Modules {
-  std::vector<std::unique_ptr<Command> (*)()> commands;
+  std::vector<std::unique_ptr<cli::Command> (*)()> commands;
   /// These add algorithms and checkers. They run in main(), because a program's own algorithms must be known first.
   std::vector<void (*)()> catalogs;
   std::vector<std::shared_ptr<const SystemUnderTest>> systems;
@@ -97,5 +97,4 @@ Modules& modules();
 /// Throws std::logic_error in a program that neither contains the extensions nor can build them.
 const RunExtensions& run_extensions();
 
-}  // namespace tools
 }  // namespace faultline

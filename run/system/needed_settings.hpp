@@ -5,7 +5,7 @@
 
 #include "sim/core/words.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// Thrown instead of a result. It is no std::exception, so no handler of errors catches it.
 struct NeededSettings {
@@ -16,4 +16,4 @@ struct NeededSettings {
   }
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -2,11 +2,11 @@
 #pragma once
 #include "faults/process/task_error.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 /// The command line reports it with exit code 2.
 struct ProgramChanged : RunInputError {
   using RunInputError::RunInputError;
 };
 
-}  // namespace faultline::tools
+}  // namespace faultline

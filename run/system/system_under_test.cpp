@@ -4,7 +4,7 @@
 #include "run/system/modules.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 class QueueProbe final : public RunProbe {
@@ -38,7 +38,7 @@ std::unique_ptr<StepComparison> SystemUnderTest::make_step_comparison() const {
   return std::make_unique<StepComparison>();
 }
 
-std::unique_ptr<RunOutputs> SystemUnderTest::attach_outputs(const MachineOptions& /*options*/,
+std::unique_ptr<RunOutputs> SystemUnderTest::attach_outputs(const cli::MachineOptions& /*options*/,
                                                             const Scenario& /*scenario*/, const Console& /*console*/,
                                                             ScenarioRunOptions& /*run*/) const {
   return std::make_unique<RunOutputs>();
@@ -63,4 +63,4 @@ const SystemUnderTest& system_of(const MachineNames& names) {
 
 std::string SystemUnderTest::fault_sentence(const Fault& fault) const { return sentence(fault); }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -27,14 +27,14 @@ class CoverageMeter;
 class MachineNames;
 struct ClientOperation;
 
-namespace tools {
-
 class RunTimeline;
 struct Console;
 struct Loaded;
-struct MachineOptions;
 struct RunResult;
 struct ScenarioRunOptions;
+namespace cli {
+struct MachineOptions;
+}
 namespace explain {
 class Explainer;
 }
@@ -138,7 +138,7 @@ class SystemUnderTest {
   virtual std::unique_ptr<RunProbe> make_probe(const Scenario&) const;
   virtual std::unique_ptr<StepComparison> make_step_comparison() const;
   /// Adds the outputs to the options of a run. All arguments must outlive the result.
-  virtual std::unique_ptr<RunOutputs> attach_outputs(const MachineOptions&, const Scenario&, const Console&,
+  virtual std::unique_ptr<RunOutputs> attach_outputs(const cli::MachineOptions&, const Scenario&, const Console&,
                                                      ScenarioRunOptions&) const;
   /// The timeline without which a violation is hard to understand. Null if the violation's own text suffices.
   virtual std::shared_ptr<RunTimeline> make_timeline(const Scenario& /*scenario*/) const { return {}; }
@@ -206,5 +206,4 @@ class SystemUnderTest {
 const SystemUnderTest& system_of(const Scenario&);
 const SystemUnderTest& system_of(const MachineNames&);
 
-}  // namespace tools
 }  // namespace faultline

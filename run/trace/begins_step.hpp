@@ -2,11 +2,11 @@
 #pragma once
 #include "sim/trace/record.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 inline bool begins_step(Kind kind) {
   return kind == Kind::Start || kind == Kind::Request || kind == Kind::Deliver || kind == Kind::Fire ||
          kind == Kind::Restart;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

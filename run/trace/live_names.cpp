@@ -1,6 +1,6 @@
 #include "run/trace/live_names.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 std::string LiveNames::type_name(std::uint32_t type) const {
   const Type* known = find_type(type);
@@ -42,4 +42,4 @@ std::string_view short_name(std::string_view type) {
   return colon == type.npos ? type : type.substr(colon + 1);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

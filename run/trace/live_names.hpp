@@ -3,7 +3,7 @@
 #include "sim/engine/simulator.hpp"
 #include "sim/trace/names.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 class LiveNames final : public Names {
  public:
@@ -25,4 +25,4 @@ class LiveNames final : public Names {
 /// "Data" of "EagerReliableBroadcast::Data".
 std::string_view short_name(std::string_view type);
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -74,7 +74,7 @@ std::string MachineNames::capitalize(const std::string& sentence) const {
   return std::ranges::contains(names_, word) ? sentence : capitalized(sentence);
 }
 
-std::optional<nodes::Packet> packet_of(const Record& r) {
+std::optional<Packet> packet_of(const Record& r) {
   static const std::uint32_t types[] = {type_of<IpPacket::Syn>.id,      type_of<IpPacket::SynAck>.id,
                                         type_of<IpPacket::Data>.id,     type_of<IpPacket::Ack>.id,
                                         type_of<IpPacket::Fin>.id,      type_of<IpPacket::Reset>.id,
@@ -85,7 +85,7 @@ std::optional<nodes::Packet> packet_of(const Record& r) {
   return std::move(message->packet);
 }
 
-std::string packet_text(const nodes::Packet& packet) {
+std::string packet_text(const Packet& packet) {
   constexpr std::size_t most = 80;
   std::string text = "port " + std::to_string(packet.from_port) + " to " + std::to_string(packet.to_port);
   if (packet.bytes.empty()) return text;

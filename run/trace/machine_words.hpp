@@ -31,9 +31,9 @@ class MachineNames {
 };
 
 /// The packet of a Send, or of a Deliver that was corrupted. Nothing for any other record.
-std::optional<nodes::Packet> packet_of(const Record&);
+std::optional<Packet> packet_of(const Record&);
 /// Such as: port 40001 to 2379, 1234 bytes "GET /health HTTP/1.1\r\n"... Only readable bytes are shown.
-std::string packet_text(const nodes::Packet&);
+std::string packet_text(const Packet&);
 /// What the Send of an MPI rank says, such as "tag 7: 1, 2, 3". Nothing for any other record.
 std::optional<std::string> text_of_mpi_frame(const Record&);
 /// Is it a line that a program wrote, or a remark in the log of its machine? The notes of actors are neither.

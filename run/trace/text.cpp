@@ -64,8 +64,8 @@ std::string labelled(const std::string& type, const std::string& body_json, std:
   return shortened(type + (body.starts_with('{') ? body : '(' + body + ')'), width);
 }
 
-std::string labelled(const std::string& type, const nodes::Packet& packet, std::size_t width) {
-  return shortened(std::string(tools::short_name(type)) + ", " + packet_text(packet), width);
+std::string labelled(const std::string& type, const Packet& packet, std::size_t width) {
+  return shortened(std::string(short_name(type)) + ", " + packet_text(packet), width);
 }
 
 }  // namespace
@@ -90,7 +90,7 @@ namespace {
 /// "item 0.3", or its text, for {"Item": {"origin": 0, "number": 3, "text": ""}}.
 std::optional<std::string> item_name(const json::Value& v) {
   const auto* object = std::get_if<json::Object>(&v.is);
-  if (!object || object->size() != 1 || tools::short_name(object->begin()->first) != "Item") return {};
+  if (!object || object->size() != 1 || short_name(object->begin()->first) != "Item") return {};
   Item item;
   std::string allowed;
   if (!json::get(object->begin()->second, item, allowed)) return {};
@@ -114,7 +114,7 @@ std::string value_in_words(const std::string& text) {
     if (const auto* object = std::get_if<json::Object>(&v.is))
       for (const auto& [name, inside] : *object) {
         const std::string value = self(self, inside);
-        const std::string name_in_words(tools::short_name(name));
+        const std::string name_in_words(short_name(name));
         const bool is_needed = !value.empty() && value != "true" && capitalized(value) != name_in_words;
         words += (words.empty() ? "" : ", ") + name_in_words + (is_needed ? " " + value : "");
       }

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
-namespace faultline::nodes {
+namespace faultline {
 
 inline std::string_view without_blanks_around(std::string_view text) {
   constexpr std::string_view blanks = " \t\r";
@@ -11,4 +11,4 @@ inline std::string_view without_blanks_around(std::string_view text) {
   return text.substr(0, text.find_last_not_of(blanks) + 1);
 }
 
-}  // namespace faultline::nodes
+}  // namespace faultline

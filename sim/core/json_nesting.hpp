@@ -2,7 +2,7 @@
 #pragma once
 #include <cstddef>
 
-namespace faultline::nodes {
+namespace faultline {
 
 /// Follows a text of JSON byte by byte. It does not check the syntax.
 class JsonNesting {
@@ -24,4 +24,4 @@ class JsonNesting {
   bool is_in_string_ = false, is_after_backslash_ = false;
 };
 
-}  // namespace faultline::nodes
+}  // namespace faultline

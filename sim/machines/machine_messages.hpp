@@ -11,28 +11,28 @@ namespace faultline {
 /// The packets between machines have a type for each kind, so that reports and faults can name them.
 struct IpPacket {
   struct Syn {
-    nodes::Packet packet;
+    Packet packet;
   };
   struct SynAck {
-    nodes::Packet packet;
+    Packet packet;
   };
   struct Data {
-    nodes::Packet packet;
+    Packet packet;
   };
   struct Ack {
-    nodes::Packet packet;
+    Packet packet;
   };
   struct Fin {
-    nodes::Packet packet;
+    Packet packet;
   };
   struct Reset {
-    nodes::Packet packet;
+    Packet packet;
   };
   struct Datagram {
-    nodes::Packet packet;
+    Packet packet;
   };
   struct Unreachable {
-    nodes::Packet packet;
+    Packet packet;
   };
   using All = types<Syn, SynAck, Data, Ack, Fin, Reset, Datagram, Unreachable>;
 };

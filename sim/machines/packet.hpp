@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <string>
 
-namespace faultline::nodes {
+namespace faultline {
 
 /// A packet of TCP or UDP between two machines. The network may lose, delay, repeat, reorder and change it.
 struct Packet {
@@ -17,4 +17,4 @@ struct Packet {
   std::string bytes{};
 };
 
-}  // namespace faultline::nodes
+}  // namespace faultline

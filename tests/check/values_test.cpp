@@ -137,7 +137,7 @@ TEST_CASE("an update is lost if another one gets its number") {
 
 TEST_CASE("a replica may defer an update until it has merged the updates that it lost") {
   using P = ConvergentObject;
-  for (const std::int64_t merged : {1, 5}) {  // the second is the value of the deferred update
+  for (const std::uint64_t merged : {1U, 5U}) {  // the second is the value of the deferred update
     DictatedReplicas r;
     r.update(p0, Counter::Add{1}, Counter::Value{1}).update(p0, Counter::Add{2}, Counter::Value{3}).lose_disk(p0);
     r.script.at(10, p0, P::Update{Counter::Add{5}}).at(11, p0, P::Changed{{{p0, 1}}, Counter::Value{merged}});

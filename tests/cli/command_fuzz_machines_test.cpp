@@ -52,7 +52,7 @@ const std::string losses_of_power = R"(, "faults": [
 
 /// The scenario with these faults, and a seed with which the loss of power tears the state.
 std::pair<Scenario, RealTrial> failing_keeper(const Folder& folder) {
-  Scenario scenario = std::get<tools::Loaded>(tools::load(scenario_of_keeper(folder, "", losses_of_power))).scenario;
+  Scenario scenario = std::get<Loaded>(load(scenario_of_keeper(folder, "", losses_of_power))).scenario;
   for (; scenario.seed <= 200; ++scenario.seed)
     if (auto trial = try_real_programs(scenario, {}, [] { return true; }).value(); !trial.failures.empty())
       return {scenario, trial};
@@ -150,7 +150,7 @@ TEST_CASE("one run without progress among many good ones has no verdict") {
   OpenRuns& open = report.open.emplace_back();
   open.result.why = OpenResult::Why::NoProgress;
   open.times = 1;
-  CHECK(tools::count_runs_without_verdict(report) == 1);
+  CHECK(cli::count_runs_without_verdict(report) == 1);
 }
 
 TEST_CASE("a campaign counts its runs by verdict, and saves a scenario for each cause", "[.machines]") {
@@ -268,7 +268,7 @@ TEST_CASE("shrink keeps the machines and the one fault that the failure needs", 
   const std::string seed = R"(, "seed": )" + std::to_string(failing_keeper(folder).first.seed);
   const std::string small = folder / "small.json";
   REQUIRE(call("shrink " + scenario_of_keeper(folder, "", losses_of_power + seed) + " --out " + small).code == 0);
-  const Scenario shrunk = std::get<tools::Loaded>(tools::load(small)).scenario;
+  const Scenario shrunk = std::get<Loaded>(load(small)).scenario;
   REQUIRE(shrunk.faults.size() == 1);
   CHECK(std::holds_alternative<CrashFault>(shrunk.faults[0].what));
   CHECK(shrunk.until < Time{std::chrono::seconds(1)});
@@ -298,7 +298,7 @@ TEST_CASE("shrinking says if a second run of real programs differs", "[.machines
   auto [scenario, trial] = failing_keeper(folder);
   const Failure failure = trial.failures.front();
   const auto warning = [&failure](const Scenario& s, std::uint64_t digest) {
-    return tools::warning_of_second_run(shrink(s, failure, {.most_trials = 1, .digest = digest}));
+    return cli::warning_of_second_run(shrink(s, failure, {.most_trials = 1, .digest = digest}));
   };
   CHECK(warning(scenario, trial.digest).empty());
   CHECK_THAT(warning(scenario, trial.digest + 1), Contains("a different digest"));

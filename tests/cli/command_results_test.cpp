@@ -32,10 +32,10 @@ std::vector<NamedCells> named_cells_of(const std::string& csv) {
   std::istringstream lines(csv);
   std::string line;
   std::getline(lines, line);
-  const std::vector<std::string> header = faultline::tools::csv_cells(line);
+  const std::vector<std::string> header = faultline::csv_cells(line);
   std::vector<NamedCells> rows;
   while (std::getline(lines, line)) {
-    const std::vector<std::string> cells = faultline::tools::csv_cells(line);
+    const std::vector<std::string> cells = faultline::csv_cells(line);
     REQUIRE(cells.size() == header.size());
     NamedCells& row = rows.emplace_back();
     for (std::size_t i = 0; i < cells.size(); ++i) row[header[i]] = cells[i];
@@ -151,8 +151,8 @@ TEST_CASE("run and sweep have the same median of an even number of seeds") {
 
 TEST_CASE("a run without an answer is the worst of many seeds, and a lower bound stays one") {
   using faultline::Duration;
-  faultline::tools::PercentileOverSeeds some{.runs = {{Duration(5), {.exact = 1}}, {Duration(7), {.exact = 1}}},
-                                             .worst = Duration(7)};
+  faultline::PercentileOverSeeds some{.runs = {{Duration(5), {.exact = 1}}, {Duration(7), {.exact = 1}}},
+                                      .worst = Duration(7)};
   CHECK(some.median().value().time == Duration(6));
   CHECK_FALSE(some.median().value().is_lower_bound);
   some.runs[Duration(1)].lower_bounds = 1;

@@ -11,13 +11,13 @@
 
 using namespace faultline::command;
 using Catch::Matchers::Contains;
-using faultline::tools::command_words;
+using faultline::cli::command_words;
 using nlohmann::json;
 
 TEST_CASE("shells offer every command and option, and the manual page explains them") {
   std::string manual = call("--manual").out;
   for (std::string::size_type at; (at = manual.find("\\-")) != manual.npos;) manual.erase(at, 1);
-  for (const auto& command : command_words()) {
+  for (const auto& command : faultline::cli::command_words()) {
     INFO(command.name);
     const Ran offered = call("--complete " + command.name + " --");
     CHECK(offered.code == 0);
@@ -33,7 +33,7 @@ TEST_CASE("shells offer every command and option, and the manual page explains t
 }
 
 TEST_CASE("every command explains itself with examples") {
-  for (const auto& command : command_words()) {
+  for (const auto& command : faultline::cli::command_words()) {
     const Ran ran = call(command.name + " --help");
     INFO(command.name);
     CHECK(ran.code == 0);

@@ -15,8 +15,8 @@ using command::call;
 
 TEST_CASE("describe finds each concept by each of its names", "[reference]") {
   for (const std::string name : {"FLP", "circuit breaker", "Split-Brain", "clock skew"})
-    CHECK(tools::find_concept(name) != nullptr);
-  for (const tools::Concept& known : tools::concepts()) {
+    CHECK(cli::find_concept(name) != nullptr);
+  for (const cli::Concept& known : cli::concepts()) {
     for (const std::string_view name : known.names) {
       INFO(name);
       const auto about = nlohmann::json::parse(call("describe --json " + std::string(name)).out);
@@ -27,7 +27,7 @@ TEST_CASE("describe finds each concept by each of its names", "[reference]") {
 }
 
 TEST_CASE("the command of each concept works, and its page exists", "[reference]") {
-  for (const tools::Concept& known : tools::concepts()) {
+  for (const cli::Concept& known : cli::concepts()) {
     INFO(known.command);
     CHECK(std::filesystem::is_regular_file(known.page));
     const bool finds_violation = known.command.contains("--prevent");

@@ -283,7 +283,7 @@ TEST_CASE("each limit on runs and searches is the one that the program declares"
        number_in_source("run/sweep/sweep_results.hpp", "most_seeds_for_quartiles = ")},
       {"size of a line in a sweep's CSV file", number_in_source("run/sweep/sweep_file.hpp", "longest_sweep_line = ")},
       {"size of a recording entry", number_in_source("sim/recording/recording.cpp", "most_bytes = std::size_t{")},
-      {"size of a request to `serve`", tools::HttpServer::most_body_bytes},
+      {"size of a request to `serve`", cli::HttpServer::most_body_bytes},
       {"size of a request header", number_in_source("cli/serve/http_server.cpp", "most_header_bytes = ")},
       {"seconds for a request to arrive", number_in_source("cli/serve/http_server.cpp", "longest_silence{")},
       {"connections to `serve`", number_in_source("cli/serve/http_server.cpp", " most = ")},
@@ -298,7 +298,7 @@ TEST_CASE("each limit on runs and searches is the one that the program declares"
       {"nested directories on a machine", number_in_source("kernel/files/opening.cpp", "deepest_directory = ")},
       {"size of a line or header block that a decoder reads", rpc::longest_unit},
       {"unanswered calls on a decoded connection", rpc::most_remembered},
-      {"runs that `serve` keeps", tools::RunServer::most_kept}};
+      {"runs that `serve` keeps", cli::RunServer::most_kept}};
   const auto limits = limits_on_page("Runs and searches");
   CHECK(limits.size() == declared.size());
   for (const auto& [what, most] : limits) {

@@ -81,8 +81,8 @@ TEST_CASE("the variables and programs of upgrades and final commands are inputs 
       server_and_others(R"(, "finally": "/bin/true {env A: 1}", "ready": "{env C: 1}", "forbid": "{env D: 1}",
                         "upgrade": {"at": 0, "command": "/bin/false {env B: 1}"})"),
       "s.json"));
-  CHECK(tools::variables_of_shell_in(scenario) == std::vector<std::string>{"A", "B", "C", "D"});
-  const std::vector<std::string> files = tools::files_of_machine_programs(scenario);
+  CHECK(variables_of_shell_in(scenario) == std::vector<std::string>{"A", "B", "C", "D"});
+  const std::vector<std::string> files = files_of_machine_programs(scenario);
   CHECK(std::ranges::count(files, "/bin/true") == 1);
   CHECK(std::ranges::count(files, "/bin/false") == 1);
 }
@@ -92,7 +92,7 @@ TEST_CASE("extends keeps the model of a short history, and a null in the body of
       "http": {"read": {"get": "/{key}", "result": "/a"},
                "write": {"put": "/{key}", "body": {"a": "{value}", "b": null}}}})");
   const std::string top = R"({"machines": {"c": {"history": {"initial": 0}, "http": {"write": {"put": "/x/{key}"}}}}})";
-  const auto scenario = std::get<Scenario>(read_scenario(tools::merged({{"top", top}, {"base", base}}), "top"));
+  const auto scenario = std::get<Scenario>(read_scenario(merged({{"top", top}, {"base", base}}), "top"));
   CHECK(scenario.machines.at(1).history == HistoryRules{.model = "register", .initial = "0"});
   CHECK_THAT(scenario.machines.at(1).workload->http, Contains(R"({"put":"/x/{key}","body":{"a":"{value}","b":null}})"));
 }

@@ -19,7 +19,7 @@ std::string machine_with(const std::string& members) {
 }
 
 std::string folder_of_group(const std::string& file, std::size_t group = 0) {
-  return std::get<tools::Loaded>(tools::load(file)).scenario.machines.at(group).here;
+  return std::get<Loaded>(load(file)).scenario.machines.at(group).here;
 }
 
 }  // namespace
@@ -63,10 +63,10 @@ TEST_CASE("machines find their folder through extends, in a trace, and when they
   CHECK(folder_of_group(folder.write(
             "old/own.json", R"({"extends": "top.json", "machines": {"db": {"here": "x"}}})")) == root + "/old/x");
 
-  const auto loaded = std::get<tools::Loaded>(tools::load(base));
-  CHECK(std::get<tools::Loaded>(tools::load_text(loaded.text, "/a/trace")).scenario == loaded.scenario);
-  REQUIRE_FALSE(tools::save_failure(folder / "old/failures", "f", to_json(loaded.scenario)).problem);
-  REQUIRE_FALSE(tools::write_scenario_file(folder / "old/small.json", to_json(loaded.scenario)));
+  const auto loaded = std::get<Loaded>(load(base));
+  CHECK(std::get<Loaded>(load_text(loaded.text, "/a/trace")).scenario == loaded.scenario);
+  REQUIRE_FALSE(save_failure(folder / "old/failures", "f", to_json(loaded.scenario)).problem);
+  REQUIRE_FALSE(write_scenario_file(folder / "old/small.json", to_json(loaded.scenario)));
   std::filesystem::rename(root + "/old", root + "/new");
   CHECK(folder_of_group(folder / "new/failures/f.json") == root + "/new/base");
   CHECK(folder_of_group(folder / "new/small.json") == root + "/new/base");

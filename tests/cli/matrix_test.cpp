@@ -10,7 +10,7 @@
 #include "sim/process/algorithm.hpp"
 
 using namespace faultline;
-using tools::matrix_row;
+using cli::matrix_row;
 
 namespace {
 
@@ -47,8 +47,8 @@ std::map<std::string, Row> rows_of_the_page() {
 
 /// Does that scenario expect the algorithm to break this? That it does is checked wherever scenarios are run.
 bool is_shown(const Algorithm& algorithm, const std::string& check, const std::string& scenario) {
-  const auto loaded = tools::load("scenarios/" + scenario + ".json");
-  const auto* file = std::get_if<tools::Loaded>(&loaded);
+  const auto loaded = load("scenarios/" + scenario + ".json");
+  const auto* file = std::get_if<Loaded>(&loaded);
   const auto is_it = [&](const auto& layer) { return layer.second.algorithm == &algorithm; };  // a machine is below
   return file && std::ranges::any_of(file->deployment.main()->layers(), is_it) &&
          file->scenario.expect.properties.at(check) == Verdict::Violated;
@@ -97,7 +97,7 @@ TEST_CASE(
   each_row([&](const Algorithm& algorithm, Assumption without, const Row& row) {
     const MatrixCell cell{&algorithm, without, predict(algorithm, without), row.broken, row.missed, row.seeds};
     CHECK(cell.is_explained());
-    CHECK(matrix_row(cell) == row.line);
+    CHECK(cli::matrix_row(cell) == row.line);
     const auto& [breaks, rare, survives] = cell.predicted;
     CHECK(survives.empty() == !(breaks.empty() && rare.empty()));
     for (const auto& [check, why] : breaks) CHECK(!why.empty());
@@ -154,7 +154,7 @@ TEST_CASE("a cell is explained if what is broken is what was predicted, and says
   MatrixCell cell{catalog().algorithm("FloodingConsensus"), Assumption::Stop, theory, {}, {}, 7};
   CHECK(!cell.is_explained());
   cell.missed["CTERM"] = 3;
-  CHECK(matrix_row(cell) ==
+  CHECK(cli::matrix_row(cell) ==
         "| `FloodingConsensus` | stop | CINT: it forgets. rarely CAGR: it may | nothing; misses "
         "CTERM (seed 3) **unexplained** | 7 | `tools/faultline random FloodingConsensus --without "
         "stop --seed 3 --run`<br>`tools/faultline run scenarios/some-story.json` |");

@@ -120,7 +120,7 @@ TEST_CASE("a handler that ends the program is reported as a crash, however it do
 TEST_CASE("a command that is ended without a standby does not succeed") {
   const auto end = GENERATE(as<void (*)(int)>{}, std::exit, std::quick_exit, std::_Exit, _exit);
   const Ran ran = in_own_process([&] {
-    const tools::WatchedCommand watched;
+    const WatchedCommand watched;
     end(0);
     return 0;
   });
@@ -253,8 +253,8 @@ TEST_CASE("an exception of a checker names its port and the event, and the other
 TEST_CASE("a rehearsal finds the handler that does not end") {
   const Ran ran = in_own_process([] {
     know_protocols();
-    const auto read = tools::load_text(clumsy_scenario("hang", "start"), "s.json");
-    const Scenario& scenario = std::get<tools::Loaded>(read).scenario;
+    const auto read = load_text(clumsy_scenario("hang", "start"), "s.json");
+    const Scenario& scenario = std::get<Loaded>(read).scenario;
     const Rehearsal rehearsal([&] { try_scenario(scenario); }, {.limits = {.time = std::chrono::milliseconds(200)}});
     for (const Failure& failure : try_scenario(scenario).failures) std::cout << failure.text << '\n';
     return 0;

@@ -72,11 +72,11 @@ struct SlowTurnstile {
 TEST_CASE("a limit of latency names the line that a port lacks") {
   using namespace faultline;
   know<PromptDoorbell>();
-  const auto loaded = tools::load_text(R"({"processes": 2, "protocol": "PromptDoorbell", "until": "1s",
+  const auto loaded = load_text(R"({"processes": 2, "protocol": "PromptDoorbell", "until": "1s",
     "workload": [{"every": "10ms", "count": 5}], "expect": {"latency": {"Press": {"p99": "< 1s"}}}})",
-                                       "a test");
-  REQUIRE(std::holds_alternative<tools::Loaded>(loaded));
-  const tools::RunResult run = tools::run_scenario(std::get<tools::Loaded>(loaded), {});
+                                "a test");
+  REQUIRE(std::holds_alternative<Loaded>(loaded));
+  const RunResult run = run_scenario(std::get<Loaded>(loaded), {});
   REQUIRE(run.limits.size() == 1);
   CHECK_FALSE(run.limits[0].holds);
   CHECK_THAT(run.limits[0].measured,
@@ -88,13 +88,13 @@ TEST_CASE("only the Answers of a port end the wait of a client, and a refusal is
   using namespace faultline;
   know<SlowTurnstile>();
   know_refusal<Turnstile::Jammed>();
-  const auto loaded = tools::load_text(R"({"processes": 1, "protocol": "SlowTurnstile", "until": "1s",
+  const auto loaded = load_text(R"({"processes": 1, "protocol": "SlowTurnstile", "until": "1s",
     "workload": [{"start": "0s", "every": "1ms", "count": 4}]})",
-                                       "a test");
-  REQUIRE(std::holds_alternative<tools::Loaded>(loaded));
-  tools::ScenarioRunOptions options;
+                                "a test");
+  REQUIRE(std::holds_alternative<Loaded>(loaded));
+  ScenarioRunOptions options;
   options.measure = true;
-  const tools::RunResult run = tools::run_scenario(std::get<tools::Loaded>(loaded), options);
+  const RunResult run = run_scenario(std::get<Loaded>(loaded), options);
   std::vector<std::string> ends;
   for (const ClientOperation& o : run.measured->operations) ends.push_back(json::to_text(o.ended.time_since_epoch()));
   CHECK(ends == std::vector<std::string>{"10ms", "20ms", "30ms", "30ms"});

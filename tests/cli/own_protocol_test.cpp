@@ -120,10 +120,10 @@ TEST_CASE("--verify --json has a version, and the first event in which two runs 
 TEST_CASE("a divergence has the place in the state that differs") {
   faultline::know_protocols();
   faultline::know<faultline::UnsteadyShout>();
-  auto loaded = faultline::tools::load_text(scenario("UnsteadyShout"), "unsteady.json");
-  REQUIRE(std::holds_alternative<faultline::tools::Loaded>(loaded));
+  auto loaded = faultline::load_text(scenario("UnsteadyShout"), "unsteady.json");
+  REQUIRE(std::holds_alternative<faultline::Loaded>(loaded));
   const std::atomic<bool> stop = false;
-  const auto found = faultline::tools::find_divergence(std::get<0>(loaded), 1, stop);
+  const auto found = faultline::find_divergence(std::get<0>(loaded), 1, stop);
   REQUIRE(found);
   CHECK(found->process != faultline::nobody);
   CHECK(found->state_a != found->state_b);

@@ -29,11 +29,11 @@ TEST_CASE("the schema and check agree about a file that extends another one") {
   };
   std::vector<std::pair<nlohmann::json, nlohmann::json>> pairs;
   for (const auto& [member, is_right] : members)
-    pairs.emplace_back(pairs.empty() ? nlohmann::json::parse(tools::scenario_schema()) : nlohmann::json(),
+    pairs.emplace_back(pairs.empty() ? nlohmann::json::parse(cli::scenario_schema()) : nlohmann::json(),
                        nlohmann::json::parse(R"({"extends": "base.json", )" + member + "}"));
   const auto refused = testing::ask_validator(pairs);
   for (std::size_t i = 0; i < pairs.size(); ++i) {
-    const auto read = tools::load(folder.write("top.json", R"({"extends": "base.json", )" + members[i].first + "}"));
+    const auto read = load(folder.write("top.json", R"({"extends": "base.json", )" + members[i].first + "}"));
     const auto* problems = std::get_if<std::vector<Problem>>(&read);
     INFO(members[i].first << "\n" << refused[i] << "\n" << (problems ? to_string(problems->front()) : ""));
     CHECK(refused[i].empty() == members[i].second);

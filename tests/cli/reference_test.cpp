@@ -21,7 +21,7 @@ using Names = std::vector<std::string>;
 Names found_by(std::string_view words) {
   know_protocols();
   Names names;
-  for (const Algorithm* algorithm : tools::algorithms_matching(words)) names.emplace_back(algorithm->name);
+  for (const Algorithm* algorithm : cli::algorithms_matching(words)) names.emplace_back(algorithm->name);
   return names;
 }
 
@@ -71,7 +71,7 @@ TEST_CASE("each other name of an algorithm finds it", "[reference]") {
   know_protocols();
   std::size_t count = 0;
   for (const Algorithm* algorithm : catalog().algorithms()) {
-    for (const std::string& name : tools::other_names_of(*algorithm)) {
+    for (const std::string& name : cli::other_names_of(*algorithm)) {
       INFO(name);
       CHECK(std::ranges::count(found_by(name), algorithm->name) == 1);
       ++count;
@@ -81,17 +81,17 @@ TEST_CASE("each other name of an algorithm finds it", "[reference]") {
 }
 
 TEST_CASE("a famous protocol that is said to be absent is absent, and its nearest one exists", "[reference]") {
-  for (const tools::AbsentProtocol& absent : tools::absent_protocols()) {
+  for (const cli::AbsentProtocol& absent : cli::absent_protocols()) {
     std::istringstream names{std::string(absent.names)};
     for (std::string name; std::getline(names >> std::ws, name, ',');) {
       INFO(name);
       CHECK(found_by(name) == Names{});
-      CHECK_THAT(tools::say_absent(name), Contains("does not contain " + name + "."));
+      CHECK_THAT(cli::say_absent(name), Contains("does not contain " + name + "."));
     }
     INFO(absent.nearest);
     CHECK((absent.nearest.empty() || catalog().algorithm(absent.nearest)));
   }
-  CHECK(tools::say_absent("nonsense").empty());
+  CHECK(cli::say_absent("nonsense").empty());
 }
 
 TEST_CASE("describe explains one match, lists several, and admits what it lacks", "[reference]") {
@@ -120,7 +120,7 @@ TEST_CASE("a port is described with the fields of its events", "[reference]") {
   CHECK_THAT(call("describe PerfectLink").out, Contains("Send{to, message}") && Contains("Deliver{from, message}"));
   know_protocols();
   for (const PortInfo* port : catalog().ports()) {
-    const auto about = tools::describe_port(*port);
+    const auto about = cli::describe_port(*port);
     for (const auto& types : {port->requests, port->indications}) {
       for (const Type* type : types) {
         const std::string name(type->name.substr(type->name.rfind(':') + 1));
@@ -132,15 +132,15 @@ TEST_CASE("a port is described with the fields of its events", "[reference]") {
 }
 
 TEST_CASE("the scenario of scenario.md runs as it expects", "[reference]") {
-  const Names blocks = json_blocks(page_of(tools::print_scenario_page));
+  const Names blocks = json_blocks(page_of(cli::print_scenario_page));
   REQUIRE(blocks.size() == 1);
   const command::Folder folder;
   CHECK(call("run --quiet " + folder.write("page.json", blocks[0])).code == 0);
 }
 
 TEST_CASE("each kind of fault has an example in faults.md that a scenario accepts", "[reference]") {
-  const Names blocks = json_blocks(page_of(tools::print_faults_page));
-  REQUIRE(blocks.size() == 1 + tools::fault_kinds().size());
+  const Names blocks = json_blocks(page_of(cli::print_faults_page));
+  REQUIRE(blocks.size() == 1 + cli::fault_kinds().size());
   const command::Folder folder;
   std::string files;
   for (std::size_t i = 0; i < blocks.size(); ++i) {
@@ -167,8 +167,8 @@ TEST_CASE("each kind of fault has an example in faults.md that a scenario accept
 }
 
 TEST_CASE("a plain text keeps its meaning in a table of Markdown", "[reference]") {
-  CHECK(tools::markdown_text("a|b <c> 2 * 3\n`x|*`") == R"(a\|b \<c> 2 \* 3 `x\|*`)");
-  CHECK(tools::markdown_text("in docs/ (`docs/guide/ci.md`)") == "in docs/ ([ci.md](../guide/ci.md))");
+  CHECK(cli::markdown_text("a|b <c> 2 * 3\n`x|*`") == R"(a\|b \<c> 2 \* 3 `x\|*`)");
+  CHECK(cli::markdown_text("in docs/ (`docs/guide/ci.md`)") == "in docs/ ([ci.md](../guide/ci.md))");
 }
 
 }  // namespace

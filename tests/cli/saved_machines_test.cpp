@@ -96,7 +96,7 @@ TEST_CASE("the variables of the shell are found in all texts of machines") {
                                .files = {{"/a", {.from = "{env E}"}}, {"/b", {.text = "{env F}"}}},
                                .leader = "{env G}",
                                .follower = "{env H}"});
-  CHECK(tools::variables_of_shell_in(scenario) == std::vector<std::string>{"A", "B", "C", "D", "E", "F", "G", "H"});
+  CHECK(variables_of_shell_in(scenario) == std::vector<std::string>{"A", "B", "C", "D", "E", "F", "G", "H"});
 }
 
 }  // namespace

@@ -50,11 +50,11 @@ TEST_CASE("the hash of a scenario's programs has each of them, and the interpret
   folder.write("python.wasm", "c");
   for (const char* file : {"node.py", "other.wasm", "python.wasm"}) {
     INFO(file);
-    const std::uint64_t before = tools::hash_of_programs(s);
-    CHECK_NOTHROW(tools::check_programs(s, before));
+    const std::uint64_t before = hash_of_programs(s);
+    CHECK_NOTHROW(check_programs(s, before));
     folder.write(file, "changed");
-    CHECK_THROWS_WITH(tools::check_programs(s, before), Contains("has changed") && Contains(file));
-    CHECK_THROWS_AS(tools::check_programs(s, before), tools::ProgramChanged);
+    CHECK_THROWS_WITH(check_programs(s, before), Contains("has changed") && Contains(file));
+    CHECK_THROWS_AS(check_programs(s, before), ProgramChanged);
   }
 }
 

@@ -99,10 +99,10 @@ TEST_CASE("serve stops a run that takes too long, and makes no more runs at once
   const Folder folder;
   folder.write("long.json", R"({"name": "long", "processes": 9, "protocol": "EagerReliableBroadcast", "until": "9h",
     "workload": [{"by": "all", "start": "0s", "every": "1ms"}]})");
-  faultline::tools::RunServer server(folder / "", 1, {.time = 300ms});
-  std::vector<faultline::tools::HttpResponse> responses;
-  const auto respond = [&](faultline::tools::HttpResponse response) { responses.push_back(std::move(response)); };
-  const faultline::tools::HttpRequest request{"POST", "/run", R"({"file": "long.json"})"};
+  faultline::cli::RunServer server(folder / "", 1, {.time = 300ms});
+  std::vector<faultline::cli::HttpResponse> responses;
+  const auto respond = [&](faultline::cli::HttpResponse response) { responses.push_back(std::move(response)); };
+  const faultline::cli::HttpRequest request{"POST", "/run", R"({"file": "long.json"})"};
   server.answer(request, respond);
   server.answer(request, respond);
   REQUIRE(responses.size() == 1);

@@ -12,7 +12,7 @@ namespace {
 std::string printed(const Trace& a, const Trace& b) {
   std::ostringstream out;
   const samples::SmallNames names;
-  print(compare(a, b, names), a, b, names, out);
+  explain::print(explain::compare(a, b, names), a, b, names, out);
   return out.str();
 }
 
@@ -20,7 +20,7 @@ std::string printed(const Trace& a, const Trace& b) {
 
 TEST_CASE("a run does not differ from itself") {
   const Trace trace = samples::small_trace(samples::small_run());
-  const TraceDiff diff = compare(trace, trace, samples::SmallNames{});
+  const explain::TraceDiff diff = explain::compare(trace, trace, samples::SmallNames{});
   CHECK(diff.same_records());
   CHECK(diff.same_header());
   CHECK(diff.whole);
@@ -35,7 +35,7 @@ TEST_CASE("a difference is named by its field, with both values and what came be
   run[10].cause = run[7].id();
   run.pop_back();
   const Trace b = samples::small_trace(run, 8);
-  const TraceDiff diff = compare(a, b, samples::SmallNames{});
+  const explain::TraceDiff diff = explain::compare(a, b, samples::SmallNames{});
   CHECK(diff.same == 10);
   CHECK_FALSE(diff.same_records());
   CHECK(diff.header == std::vector<std::string>{"seed: 7 in a, 8 in b"});
@@ -56,7 +56,7 @@ TEST_CASE("every field of a record has its words") {
   const auto words = [&](auto change) {
     auto other = run;
     change(other[9]);  // the Drop
-    return compare(a, samples::small_trace(other), samples::SmallNames{}).fields;
+    return explain::compare(a, samples::small_trace(other), samples::SmallNames{}).fields;
   };
   using Words = std::vector<std::string>;
   CHECK(words([](Record& r) { r.kind = Kind::Deliver; }) == Words{"kind: Drop in a, Deliver in b"});
@@ -75,7 +75,7 @@ TEST_CASE("a trace that is the beginning of another is said to end there") {
   run.resize(12);
   Trace b = samples::small_trace(run);
   b.problem = "The trace 'b' cannot be read in full: it was cut.";
-  const TraceDiff diff = compare(a, b, samples::SmallNames{});
+  const explain::TraceDiff diff = explain::compare(a, b, samples::SmallNames{});
   CHECK(diff.same == 12);
   CHECK(diff.fields.empty());
   CHECK_FALSE(diff.whole);
@@ -86,7 +86,7 @@ TEST_CASE("scenarios that differ are shown where they begin to differ") {
   const Trace a = samples::small_trace(samples::small_run());
   Trace b = a;
   b.header.scenario.replace(b.header.scenario.find("10ms"), 4, "20ms");
-  const auto lines = compare(a, b, samples::SmallNames{}).header;
+  const auto lines = explain::compare(a, b, samples::SmallNames{}).header;
   REQUIRE(lines.size() == 1);
   CHECK_THAT(lines[0], Catch::Contains("scenario, line 1") && Catch::Contains("10ms") && Catch::Contains("20ms"));
 }

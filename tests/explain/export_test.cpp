@@ -26,7 +26,7 @@ template <class Export> std::string exported(Export run, const Trace& trace) {
   run(trace, samples::SmallNames{}, out);
   return out.str();
 }
-const auto mermaid = [](const Trace& t, const Names& n, std::ostream& out) { export_mermaid(t, n, out); };
+const auto mermaid = [](const Trace& t, const Names& n, std::ostream& out) { explain::export_mermaid(t, n, out); };
 
 std::vector<std::string> lines(const std::string& text) {
   std::vector<std::string> all;
@@ -91,18 +91,18 @@ void check_clocks(const Trace& trace, const std::vector<Logged>& events) {
 
 TEST_CASE("exports of a small run look as they did") {
   const Trace trace = samples::small_trace(samples::small_run());
-  check_golden("small.jsonl", exported(export_jsonl, trace));
-  check_golden("small.shiviz", exported(export_shiviz, trace));
-  check_golden("small.perfetto.json", exported(export_perfetto, trace));
+  check_golden("small.jsonl", exported(explain::export_jsonl, trace));
+  check_golden("small.shiviz", exported(explain::export_shiviz, trace));
+  check_golden("small.perfetto.json", exported(explain::export_perfetto, trace));
   check_golden("small.mermaid", exported(mermaid, trace));
   std::ostringstream scenario;
-  CHECK(export_scenario(trace, scenario) == std::nullopt);
+  CHECK(explain::export_scenario(trace, scenario) == std::nullopt);
   check_golden("small.scenario.json", scenario.str());
 }
 
 TEST_CASE("every line of a JSONL export is JSON that says what the record says") {
   const auto sample = samples::random_records(11, 2000);
-  const auto all = lines(exported(export_jsonl, wild_trace(sample)));
+  const auto all = lines(exported(explain::export_jsonl, wild_trace(sample)));
   REQUIRE(all.size() == 2002);
   for (std::size_t i = 0; i < sample.all.size(); ++i) {
     const json line = json::parse(all[i + 1]);
@@ -121,24 +121,24 @@ TEST_CASE("every line of a JSONL export is JSON that says what the record says")
 TEST_CASE("a body is only read by protocols that know its type by the same name") {
   const auto run = samples::small_run();
   Trace trace = samples::small_trace(run);
-  CHECK_THAT(exported(export_jsonl, trace), Catch::Contains(R"("body":{"origin":0,"text":"a;b#1"})"));
+  CHECK_THAT(exported(explain::export_jsonl, trace), Catch::Contains(R"("body":{"origin":0,"text":"a;b#1"})"));
   trace.types[1] = "Ballot";
-  const std::string other = exported(export_jsonl, trace);
+  const std::string other = exported(explain::export_jsonl, trace);
   CHECK_THAT(other, !Catch::Contains("origin\":0,\"text") && Catch::Contains(R"("type":"Ballot")"));
   CHECK_THAT(other, Catch::Contains(R"("body":{"hex":"3020613b622331"})"));
 }
 
 TEST_CASE("ShiViz clocks count each host's events and never fall behind a cause") {
   const Trace small = samples::small_trace(samples::small_run());
-  check_clocks(small, parse_shiviz(exported(export_shiviz, small)));
+  check_clocks(small, parse_shiviz(exported(explain::export_shiviz, small)));
   const auto sample = samples::random_records(12, 2000);
   const Trace wild = wild_trace(sample);
-  check_clocks(wild, parse_shiviz(exported(export_shiviz, wild)));
+  check_clocks(wild, parse_shiviz(exported(explain::export_shiviz, wild)));
 }
 
 TEST_CASE("a Perfetto export is JSON with a track per process and an arrow per message that arrived") {
   const Trace small = samples::small_trace(samples::small_run());
-  const json events = json::parse(exported(export_perfetto, small)).at("traceEvents");
+  const json events = json::parse(exported(explain::export_perfetto, small)).at("traceEvents");
   std::map<std::string, std::vector<json>> by_phase;
   for (const json& e : events) by_phase[e.at("ph")].push_back(e);
   CHECK(by_phase["M"].size() == 1 + 2 * 4);  // the run; name and place of p0, p1, p2 and the network
@@ -155,7 +155,7 @@ TEST_CASE("a Perfetto export is JSON with a track per process and an arrow per m
   CHECK(bars == std::map<std::string, double>{{"down", 3000}, {"paused", 1500}});
 
   const auto sample = samples::random_records(13, 2000);
-  CHECK(json::parse(exported(export_perfetto, wild_trace(sample))).at("traceEvents").size() > 2000);
+  CHECK(json::parse(exported(explain::export_perfetto, wild_trace(sample))).at("traceEvents").size() > 2000);
 }
 
 TEST_CASE("a mermaid export has only participants, arrows and notes, and nothing to interpret in its text") {
@@ -179,7 +179,7 @@ TEST_CASE("a mermaid export has only participants, arrows and notes, and nothing
 TEST_CASE("a mermaid export says what it left out") {
   const Trace trace = samples::small_trace(samples::small_run());
   std::ostringstream out;
-  export_mermaid(trace, samples::SmallNames{}, out, 3);
+  explain::export_mermaid(trace, samples::SmallNames{}, out, 3);
   CHECK_THAT(out.str(), Catch::Contains("Only the first 3 of 13 arrows and notes are drawn.") &&
                             Catch::Contains("1 SetTimer, 1 Fire"));
 }
@@ -191,20 +191,20 @@ TEST_CASE("a lost message is shown from its sender to its receiver, also if it w
   CHECK_THAT(exported(mermaid, samples::small_trace(run)), Catch::Contains("p0-xp2: 2ms "));
   std::swap(drop.process, drop.peer);
   CHECK_THAT(exported(mermaid, samples::small_trace(run)), Catch::Contains("p0-xp2: 2ms "));
-  CHECK_THAT(exported(export_shiviz, samples::small_trace(run)), Catch::Contains("2ms drop (Cut) to p2: "));
+  CHECK_THAT(exported(explain::export_shiviz, samples::small_trace(run)), Catch::Contains("2ms drop (Cut) to p2: "));
 }
 
 TEST_CASE("the plan of a run that was cut short is what took effect") {
   Trace trace = samples::small_trace(samples::small_run());
-  const json whole = json::parse(resolved_plan(trace));
+  const json whole = json::parse(explain::resolved_plan(trace));
   trace.trailer.reset();
-  CHECK(json::parse(resolved_plan(trace)) == whole);
+  CHECK(json::parse(explain::resolved_plan(trace)) == whole);
   trace.records.resize(10);
-  CHECK(json::parse(resolved_plan(trace)).size() == 1);
+  CHECK(json::parse(explain::resolved_plan(trace)).size() == 1);
   std::ostringstream out;
-  CHECK_THAT(*export_scenario(Trace{}, out), Catch::Contains("no readable scenario"));
+  CHECK_THAT(*explain::export_scenario(Trace{}, out), Catch::Contains("no readable scenario"));
   trace.header.scenario = std::string(100'000, '[');
-  CHECK_THAT(*export_scenario(trace, out), Catch::Contains("no readable scenario"));
+  CHECK_THAT(*explain::export_scenario(trace, out), Catch::Contains("no readable scenario"));
 }
 
 TEST_CASE("times are exact and in a unit that suits them") {

@@ -345,7 +345,7 @@ TEST_CASE("the story of a membership has the last view", "[page_families]") {
 }
 
 TEST_CASE("a value in a story has no names of types, and texts do not confuse its fields", "[page_families]") {
-  using tools::families::bare_value, tools::families::last_field;
+  using explain::families::bare_value, explain::families::last_field;
   CHECK(last_field(R"({"from":1,"message":{"text":"a\":{,"}})") == R"({"text":"a\":{,"})");
   CHECK(last_field("{}") == "{}");
   CHECK(bare_value(R"({"Set::Elements":{"elements":[1,4]}})") == "{1, 4}");

@@ -41,24 +41,28 @@ TEST_CASE("the story does not say that one process had the events that all had t
 }
 
 TEST_CASE("an election that violates a property is told once, at the time that the violation names", "[page_story]") {
-  using tools::Tone;
+  using explain::Tone;
   const Time step{std::chrono::milliseconds(227)}, stored{std::chrono::milliseconds(230)};
   const ProcessId first{2}, second{1};
-  tools::RunLog log;
+  explain::RunLog log;
   auto& event = log.events.emplace_back();
   event.at = step;
   event.process = second;
-  CHECK(tools::story_lines::time_of_violation({"k", "{} was elected at {}", {second, stored}}, event) == stored);
-  CHECK(tools::story_lines::time_of_violation({"k", "{} was elected at {}", {first, stored}}, event) == step);
+  CHECK(explain::story_lines::time_of_violation({"k", "{} was elected at {}", {second, stored}}, event) == stored);
+  CHECK(explain::story_lines::time_of_violation({"k", "{} was elected at {}", {first, stored}}, event) == step);
 
-  std::vector<tools::StoryLine> lines{
-      {.at = step, .tone = Tone::Leader, .parts = {{"first"}}, .process = first},
-      {.at = step, .tone = Tone::Leader, .parts = {{"second"}}, .process = second},
-      {.at = stored, .tone = Tone::Broken, .parts = {{"Process 1 was elected at "}}, .event = 0, .process = second}};
-  tools::story_lines::remove_repeated_elections(lines, log);
+  std::vector<explain::StoryLine> lines{
+      {.at = step, .tone = explain::Tone::Leader, .parts = {{"first"}}, .process = first},
+      {.at = step, .tone = explain::Tone::Leader, .parts = {{"second"}}, .process = second},
+      {.at = stored,
+       .tone = explain::Tone::Broken,
+       .parts = {{"Process 1 was elected at "}},
+       .event = 0,
+       .process = second}};
+  explain::story_lines::remove_repeated_elections(lines, log);
   REQUIRE(lines.size() == 2);
   CHECK(lines[0].process == first);
-  CHECK(lines[1].tone == Tone::Broken);
+  CHECK(lines[1].tone == explain::Tone::Broken);
 }
 
 }  // namespace faultline::command

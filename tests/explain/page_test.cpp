@@ -37,7 +37,7 @@ struct Expected final : faultline::Sink {
     const bool between_steps = r.kind == Kind::Deliver || r.kind == Kind::Request || r.kind == Kind::Fire;
     if (between_steps && !events.empty() && draws.below(10) == 0)
       for (std::uint32_t p = 0; p < run->processes(); ++p)
-        states[events.size() - 1].push_back(faultline::tools::shown_state(run->process(faultline::ProcessId{p})));
+        states[events.size() - 1].push_back(faultline::explain::shown_state(run->process(faultline::ProcessId{p})));
     const bool lost = r.kind == Kind::Drop;
     events.push_back({r.at.time_since_epoch().count(), faultline::kind_name(r.kind),
                       number(lost ? sender_of(r) : r.process), number(lost ? receiver_of(r) : r.peer), r.id(),
@@ -78,20 +78,20 @@ TEST_CASE("the page has each event of the run, and the state of each process at 
     "workload": [{"request": "Append", "start": "500ms", "every": "20ms", "count": 150, "text": "\u00e9\ud83d\ude00"}],
     "faults": [{"at": "1s", "fault": "crash", "target": 1, "for": "300ms"},
                {"at": "2s", "fault": "partition", "groups": ["leader"], "for": "1s"}]})";
-  const auto read = faultline::tools::load_text(text, "raft.json");
-  REQUIRE(std::holds_alternative<faultline::tools::Loaded>(read));
-  const auto& loaded = std::get<faultline::tools::Loaded>(read);
-  faultline::tools::RunLog log;
+  const auto read = faultline::load_text(text, "raft.json");
+  REQUIRE(std::holds_alternative<faultline::Loaded>(read));
+  const auto& loaded = std::get<faultline::Loaded>(read);
+  faultline::explain::RunLog log;
   Expected expected;
-  faultline::tools::ScenarioRunOptions options;
+  faultline::ScenarioRunOptions options;
   options.measure = true;
   options.sinks = {&log, &expected};
   options.before = [&](const faultline::Simulator& run) {
     log.watch(run);
     expected.run = &run;
   };
-  const auto result = faultline::tools::run_scenario(loaded, options);
-  const std::string html = faultline::tools::page_of("raft", {page_run(loaded, result, log)});
+  const auto result = faultline::run_scenario(loaded, options);
+  const std::string html = faultline::explain::page_of("raft", {explain::page_run(loaded, result, log)});
   const nlohmann::json page = data_of(html);
 
   const nlohmann::json& events = page["events"];

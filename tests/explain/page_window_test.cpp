@@ -195,7 +195,7 @@ TEST_CASE("the page of a large run says which states it lacks, and the others ar
 }
 
 TEST_CASE("many unusual steps do not take the states from the steps of an election") {
-  tools::StateBudget budget(0);
+  explain::StateBudget budget(0);
   std::uint64_t step = 0;
   for (; step < 1'000 && budget.allows_state(step, step, false); ++step) budget.spend(1'000'000, 0);
   CHECK(step > 0);
@@ -213,7 +213,7 @@ TEST_CASE("the changes of a state give the new state, and are short if numbers c
     for (const std::size_t i : {place, place + 2, place + 500}) numbers[i] = draws.below(1'000'000);
     const std::string now = Json(numbers).dump();
     std::size_t size = 0;
-    for (const auto& change : tools::changes_of_state(std::string(state), now)) {
+    for (const auto& change : explain::changes_of_state(std::string(state), now)) {
       state.replace(change.keep.value(), change.drop, change.text);
       size += change.text.size();
     }
@@ -241,12 +241,12 @@ TEST_CASE("report shows on a terminal how far a long run has come") {
 
 TEST_CASE("report says on a terminal that it writes a large page, and removes this line") {
   std::ostringstream out;
-  tools::RunLog log;
+  explain::RunLog log;
   const auto shown = [&](bool is_terminal) {
     std::ostringstream err;
-    tools::with_page_progress(log, {.out = out, .err = err, .progress = is_terminal}, [&] {
+    cli::with_page_progress(log, {.out = out, .err = err, .progress = is_terminal}, [&] {
       err << "|";
-      return tools::PageRun{};
+      return explain::PageRun{};
     });
     return err.str();
   };

@@ -46,17 +46,16 @@ TEST_CASE("a timeline distinguishes a power loss from a kill, and names the faul
 }
 
 TEST_CASE("an outline has the faults of the full log, and none of its messages", "[timeline]") {
-  using namespace tools;
   know_protocols();
   know_checkers();
   const auto loaded = std::get<Loaded>(load("scenarios/outside/raft-forgets.json"));
-  RunLog log, outline(loaded.scenario, RunLog::Scope::Outline);
-  ScenarioRunOptions options = options_for_page(log, loaded.scenario.seed);
+  explain::RunLog log, outline(loaded.scenario, explain::RunLog::Scope::Outline);
+  ScenarioRunOptions options = explain::options_for_page(log, loaded.scenario.seed);
   options.sinks.push_back(&outline);
   RunResult result = run_scenario(loaded, options);
   result.measured->leaderships.clear();
   log.states.clear();
-  const auto lines = [&](const RunLog& of) {
+  const auto lines = [&](const explain::RunLog& of) {
     return explain::text_lines({loaded.scenario, result, of, explain::first_violation(result, of)});
   };
   CHECK_FALSE(lines(log).empty());
@@ -68,17 +67,17 @@ TEST_CASE("a timeline of machines has their logs, leaders and upgrades", "[timel
   using namespace std::chrono_literals;
   const auto scenario = std::get<Scenario>(
       read_scenario(R"({"machines": {"db": {"command": "true", "leader": "I lead"}}, "until": "4s"})", "s.json"));
-  tools::RunLog log(scenario, tools::RunLog::Scope::Events);
+  explain::RunLog log(scenario, explain::RunLog::Scope::Events);
   Time now{};
   for (const char* note : {"I lead", "[the commands of upgrade 1 start]", "\tat A.main(A.java:1)", ""}) {
     now += 1s;
     log.add({.at = now, .kind = Kind::Note, .body = note});
   }
-  tools::RunResult result;
+  RunResult result;
   result.measured = Measurements{};
   result.measured->leaderships.push_back({.leader = ProcessId{0}, .from = Time{1s}, .to = Time{1s}});
   result.machine_names = MachineNames(scenario);
-  CHECK(tools::explain::text_lines({scenario, result, log, tools::explain::Focus{"", log.event_of(3)}}) ==
+  CHECK(explain::text_lines({scenario, result, log, explain::Focus{"", log.event_of(3)}}) ==
         std::vector<std::string>{"1s: db: I lead", "1s: db becomes the leader",
                                  "2s: on db, the commands of upgrade 1 start", "3s: db: at A.main(A.java:1)"});
 }

@@ -5,7 +5,7 @@
 #include "run/trace/text.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline::tools::violation {
+namespace faultline::explain::violation {
 namespace {
 using NoteTexts = std::vector<std::string>;
 
@@ -48,7 +48,7 @@ class WrittenTrace {
     const Finding finding{.kind = PropertyKind::Safety,
                           .violation = Violation{"", "", std::move(details)},
                           .record = past_.events.size() - 1};
-    return find_notes({past_, scenario, plan, port, [](Time at) { return time_text(at); }}, finding);
+    return find_notes_in_messages({past_, scenario, plan, port, [](Time at) { return time_text(at); }}, finding);
   }
 
  private:
@@ -226,4 +226,4 @@ TEST_CASE("a crash loses the writes that are still in the cache of the disk", "[
   CHECK(losses(false, false, false).empty());  // the loss did not happen before the violation
 }
 
-}  // namespace faultline::tools::violation
+}  // namespace faultline::explain::violation

@@ -15,7 +15,7 @@ namespace {
 Scenario scenario_in_text(const std::string& text) { return std::get<Scenario>(read_scenario(text, "test.json")); }
 
 std::vector<std::string> steps_and_notes(const Scenario& scenario, const Failure& failure) {
-  tools::FailureText text = tools::explain_failure(scenario, failure, {}, 30);
+  explain::FailureText text = explain::explain_failure(scenario, failure, {}, 30);
   text.steps.insert(text.steps.end(), text.notes.begin(), text.notes.end());
   return text.steps;
 }
@@ -102,7 +102,7 @@ TEST_CASE("explore names the lost message, and shows messages out of their envel
 
 TEST_CASE("the story of machines keeps the stall that a kill cut short, with a round length", "[violation_story]") {
   const Scenario scenario = scenario_in_text(R"({"machines": {"db": {"command": "true"}}, "until": "4s"})");
-  tools::RunLog log(scenario, tools::RunLog::Scope::Outline);
+  explain::RunLog log(scenario, explain::RunLog::Scope::Outline);
   const auto add = [&](int milliseconds, Kind kind, std::string_view body) {
     log.add({.at = Time{std::chrono::milliseconds(milliseconds)}, .kind = kind, .body = body});
   };
@@ -110,10 +110,10 @@ TEST_CASE("the story of machines keeps the stall that a kill cut short, with a r
   add(100, Kind::Note, "[a thread of db stalls for 41873204ns before fsync]");
   add(120, Kind::Crash, "killed by the plan");
   for (int i = 0; i < 3; ++i) add(200 + i, Kind::Note, "[a thread of db stalls for 5ms after write]");
-  tools::RunResult result;
+  RunResult result;
   result.measured = Measurements{};
   result.machine_names = MachineNames(scenario);
-  CHECK(tools::explain::text_lines({scenario, result, log, tools::explain::Focus{"", log.event_of(100)}}) ==
+  CHECK(explain::text_lines({scenario, result, log, explain::Focus{"", log.event_of(100)}}) ==
         std::vector<std::string>{"100ms: on db, a thread of db stalls for 41.9ms before fsync"});
 }
 

@@ -12,7 +12,7 @@ namespace {
 
 Meaning read_elf_functions(std::string_view bytes) {
   std::istringstream file{std::string(bytes)};
-  nodes::os::ElfFile elf(file);
+  kernel::ElfFile elf(file);
   if (elf.sections().empty()) return {};
   std::string functions;
   const auto add = [&](std::string_view name, std::uint64_t offset, std::uint64_t size) {

@@ -6,7 +6,7 @@
 namespace faultline::fuzz {
 namespace {
 
-std::string text_of_variables(const tools::compose::Variables& variables) {
+std::string text_of_variables(const compose::Variables& variables) {
   std::string text;
   for (const auto& [name, value] : variables) text.append(name).append("=").append(value).append(";");
   return text;
@@ -15,11 +15,11 @@ std::string text_of_variables(const tools::compose::Variables& variables) {
 Meaning read_variables(std::string_view bytes) {
   const std::string file = file_with(bytes);
   const auto empty_shell = [](const std::string&) { return std::optional<std::string>(); };
-  tools::compose::Variables variables;
-  tools::compose::Expansions expansions;
+  compose::Variables variables;
+  compose::Expansions expansions;
   try {
-    tools::compose::read_env_file(file, false, empty_shell, variables, expansions);
-  } catch (const tools::compose::Error& error) {
+    compose::read_env_file(file, false, empty_shell, variables, expansions);
+  } catch (const compose::Error& error) {
     expect(error.file == file && !error.message.empty(), "an error lacks its file or its message");
     return {};
   }
@@ -31,7 +31,7 @@ Sample sample_variables(Draws& draws) {
   const std::string reference = one_of(draws, {"$A", "${A}", "${A:?missing}", "${NONE:-${A}}", "${A:+$A}"});
   const std::string text =
       "export A=" + value + " # a comment\nB=\"" + reference + "\\t$$\n\"\nC='" + reference + "'\n";
-  const tools::compose::Variables expected{{"A", value}, {"B", value + "\t$\n"}, {"C", reference}};
+  const compose::Variables expected{{"A", value}, {"B", value + "\t$\n"}, {"C", reference}};
   return {saved_by_editor(draws, text), text_of_variables(expected)};
 }
 

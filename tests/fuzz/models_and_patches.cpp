@@ -21,7 +21,7 @@ std::string meaning_of_model(const CustomModel& model) {
 Meaning read_model(std::string_view bytes) {
   const std::string file = file_with(bytes);
   std::vector<Problem> warnings;
-  auto read = tools::read_model_file(file, warnings);
+  auto read = read_model_file(file, warnings);
   if (const auto* model = std::get_if<CustomModel>(&read)) return meaning_of_model(*model);
   auto& problems = std::get<std::vector<Problem>>(read);
   for (Problem& problem : problems)
@@ -52,23 +52,23 @@ Sample sample_model(Draws& draws) {
 Meaning read_patch(std::string_view bytes) {
   const std::size_t border = bytes.find('\f');
   if (border == std::string_view::npos) return {};
-  std::vector<tools::ScenarioSource> sources;
+  std::vector<ScenarioSource> sources;
   for (const std::string_view part : {bytes.substr(border + 1), bytes.substr(0, border)}) {
     const auto parsed = json_text::parse(part);
     const auto* document = std::get_if<json_text::Document>(&parsed);
     if (!document || !document->root().is(json_text::JsonType::Object)) return {};  // as sources_of() does
     sources.push_back({input_name, std::string(part)});
   }
-  const std::string text = tools::merged(sources);
+  const std::string text = merged(sources);
   const auto parsed = json_text::parse(text);
   const auto* document = std::get_if<json_text::Document>(&parsed);
   if (!document) return {};  // a shorthand may have made it too deep
   expect(!document->root().find("extends"), "a merged scenario extends another one");
-  const std::vector<tools::ScenarioSource> twice{sources[0], {input_name, text}};
+  const std::vector<ScenarioSource> twice{sources[0], {input_name, text}};
   const auto sorted = [](const std::string& json) { return nlohmann::json::parse(json, nullptr, false).dump(); };
-  expect(sorted(tools::merged(twice)) == sorted(text), "a patch changes its own result");
+  expect(sorted(merged(twice)) == sorted(text), "a patch changes its own result");
   for (const json_text::Value member : document->root().children()) {
-    const Problem problem = tools::at_source(sources, {input_name, 0, 0, member.pointer(), "found it"});
+    const Problem problem = at_source(sources, {input_name, 0, 0, member.pointer(), "found it"});
     expect(problem.line > 0, "a merged value is in no file");
   }
   return sorted(text);

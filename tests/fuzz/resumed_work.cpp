@@ -109,13 +109,13 @@ Sample sample_old_search(Draws&) { return {testing::read(old_search_file), searc
 
 // ---- sweeps -------------------------------------------------------------------------------------
 
-const tools::Sweep& small_sweep() {
-  static const tools::Sweep sweep = [] {
+const Sweep& small_sweep() {
+  static const Sweep sweep = [] {
     const std::vector<std::string> values = {"5%", R"(["1ms","2ms"])", "=cmd()", "-1"};
-    tools::Sweep made{{{"a.setting", values}}, {}, 1, 1000, {"Data"}};
+    Sweep made{{{"a.setting", values}}, {}, 1, 1000, {"Data"}};
     for (const std::string& value : values) {
-      const std::string id = tools::sweep_hash(value);
-      made.combinations.push_back({{value}, {{}, {}, {}, Deployment(nullptr)}, id, id, 0, tools::sweep_hash("build")});
+      const std::string id = sweep_hash(value);
+      made.combinations.push_back({{value}, {{}, {}, {}, Deployment(nullptr)}, id, id, 0, sweep_hash("build")});
     }
     return made;
   }();
@@ -123,7 +123,7 @@ const tools::Sweep& small_sweep() {
 }
 
 /// One line.
-std::string meaning_of_row(const tools::SweepRow& row) {
+std::string meaning_of_row(const SweepRow& row) {
   std::ostringstream text;
   text << row.combination << ' ' << row.seed << ' ' << row.verdict << ' ' << row.expected << ' ' << row.digest;
   for (const double value : row.values) text << ' ' << std::hexfloat << (std::isfinite(value) ? value : NAN);
@@ -132,11 +132,11 @@ std::string meaning_of_row(const tools::SweepRow& row) {
 }
 
 Meaning read_sweep(std::string_view bytes) {
-  const tools::Sweep& sweep = small_sweep();
+  const Sweep& sweep = small_sweep();
   std::istringstream stream{std::string(bytes)};
-  tools::RunSet seen;
+  RunSet seen;
   std::string rows;
-  const auto read = tools::read_sweep_file(sweep, stream, [&](const tools::SweepRow& row) {
+  const auto read = read_sweep_file(sweep, stream, [&](const SweepRow& row) {
     if (seen.insert(sweep.number_of(row.combination, row.seed))) rows += meaning_of_row(row);
   });
   if (!read) {
@@ -151,32 +151,32 @@ Meaning read_sweep(std::string_view bytes) {
 }
 
 Sample sample_sweep(Draws& draws) {
-  static const std::size_t common_values = tools::values_of({}).size();
-  const tools::Sweep& sweep = small_sweep();
-  const tools::SweepColumns columns(sweep);
-  std::string text = tools::csv_line_of(columns.header()), meaning;
+  static const std::size_t common_values = values_of({}).size();
+  const Sweep& sweep = small_sweep();
+  const SweepColumns columns(sweep);
+  std::string text = csv_line_of(columns.header()), meaning;
   for (std::uint64_t seed = 1 + draws.below(200); seed <= sweep.last_seed; seed += 1 + draws.below(500)) {
-    tools::SweepRow row{draws.below(sweep.combinations.size()), seed, one_of(draws, {"ok", "violated", "signal-6"}),
-                        draws.below(2) == 0, tools::sweep_hash(random_bytes(draws, 8))};
+    SweepRow row{draws.below(sweep.combinations.size()), seed, one_of(draws, {"ok", "violated", "signal-6"}),
+                 draws.below(2) == 0, sweep_hash(random_bytes(draws, 8))};
     while (row.values.size() < common_values + sweep.messages.size()) {
       const double values[] = {NAN, static_cast<double>(draws.below(100)), static_cast<double>(draws.next()) / 7e15};
       row.values.push_back(values[draws.below(std::size(values))]);
     }
     if (draws.below(3) == 0) row.lower_bounds.push_back(draws.below(common_values));
-    text += tools::csv_line_of(columns.cells_of(row));
+    text += csv_line_of(columns.cells_of(row));
     meaning += meaning_of_row(row);
   }
   return {saved_by_editor(draws, text), meaning};
 }
 
 void seal_sweep(std::string& bytes) {
-  static const tools::SweepColumns columns(small_sweep());
+  static const SweepColumns columns(small_sweep());
   for (std::size_t end = bytes.find('\n'); end < bytes.size();) {
     const std::size_t begin = end + 1;
     end = std::min(bytes.find_first_of("\r\n", begin), bytes.size());
-    const auto cells = tools::csv_cells(std::string_view(bytes).substr(begin, end - begin));
-    if (cells.size() == columns.size() && cells.back().size() == tools::sweep_hash_digits)
-      bytes.replace(end - tools::sweep_hash_digits, tools::sweep_hash_digits, columns.checksum_of(cells));
+    const auto cells = csv_cells(std::string_view(bytes).substr(begin, end - begin));
+    if (cells.size() == columns.size() && cells.back().size() == sweep_hash_digits)
+      bytes.replace(end - sweep_hash_digits, sweep_hash_digits, columns.checksum_of(cells));
   }
 }
 

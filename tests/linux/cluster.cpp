@@ -49,7 +49,7 @@ int Cluster::start_case(std::size_t machine, std::vector<std::string> name_and_a
 }
 
 void Cluster::go_on(std::size_t machine) {
-  nodes::MachineOutput done = (*this)[machine].go_on();
+  kernel::MachineOutput done = (*this)[machine].go_on();
   wakes_[machine] = done.wakes;
   for (Packet& packet : done.packets)
     if (const auto after = delay(packet)) packets_.emplace(now + *after, std::move(packet));

@@ -8,9 +8,8 @@
 namespace faultline::linux_test {
 
 using namespace std::chrono_literals;
-using nodes::Machine;
-using nodes::MachineSetup;
-using nodes::Packet;
+using kernel::Machine;
+using kernel::MachineSetup;
 
 /// The path of the program that has the cases of tests/linux/cases/.
 std::string cases_program();

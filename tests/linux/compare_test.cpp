@@ -32,7 +32,7 @@ std::string on_real_kernel(const std::string& name) {
 /// Returns the digest.
 std::uint64_t compare_in_machine(const std::string& name, const std::string& real, std::set<long>& calls) {
   Cluster cluster(1);
-  std::vector<nodes::CallRecord> records;
+  std::vector<kernel::CallRecord> records;
   cluster[0].record_calls(&records);
   cluster.start_case(0, {name});
   cluster.run_for(20s);
@@ -43,7 +43,7 @@ std::uint64_t compare_in_machine(const std::string& name, const std::string& rea
   CHECK(std::ranges::count(cluster.output[0], '\n') == std::ranges::count(real, '\n'));
   CHECK(cluster.statuses[0] == std::vector{0});
   CHECK(cluster[0].gaps() == std::vector<std::string>{});
-  for (const nodes::CallRecord& record : records) calls.insert(record.number);
+  for (const kernel::CallRecord& record : records) calls.insert(record.number);
   return cluster[0].digest();
 }
 
@@ -62,9 +62,9 @@ TEST_CASE("each simulated call does what the real kernel does, and the same in a
   REQUIRE(!calls.empty());
   if (chosen) return;
   std::string untested;
-  for (const nodes::Syscall& call : nodes::all_syscalls()) {
+  for (const kernel::Syscall& call : kernel::all_syscalls()) {
     const bool is_simulated =
-        call.support != nodes::SyscallSupport::Host && call.support != nodes::SyscallSupport::Unsupported;
+        call.support != kernel::SyscallSupport::Host && call.support != kernel::SyscallSupport::Unsupported;
     if (is_simulated && !calls.contains(call.number)) untested.append(" ").append(call.name);
   }
   CHECK(untested == "");
@@ -72,11 +72,11 @@ TEST_CASE("each simulated call does what the real kernel does, and the same in a
 
 TEST_CASE("the table of syscalls lists exactly those with handlers as supported") {
   std::set<long> handled;
-  for (const auto& [number, handler] : nodes::os::all_handlers()) handled.insert(number);
-  for (const nodes::Syscall& call : nodes::all_syscalls()) {
+  for (const auto& [number, handler] : kernel::all_handlers()) handled.insert(number);
+  for (const kernel::Syscall& call : kernel::all_syscalls()) {
     INFO(call.name);
-    const bool is_partial = call.support == nodes::SyscallSupport::Partial;
-    CHECK((handled.erase(call.number) > 0) == (is_partial || call.support == nodes::SyscallSupport::Full));
+    const bool is_partial = call.support == kernel::SyscallSupport::Partial;
+    CHECK((handled.erase(call.number) > 0) == (is_partial || call.support == kernel::SyscallSupport::Full));
     if (is_partial) CHECK(!call.caveat.empty());
   }
   CHECK(handled.empty());

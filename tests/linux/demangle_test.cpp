@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-using faultline::nodes::os::demangle;
+using faultline::kernel::demangle;
 
 TEST_CASE("symbols of C++ and of both manglings of Rust get their source names", "[demangle]") {
   CHECK(demangle("_ZN3wal4syncEi") == "wal::sync(int)");

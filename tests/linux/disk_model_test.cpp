@@ -8,20 +8,20 @@ namespace faultline::linux_test::disk_models {
 namespace {
 
 using namespace std::chrono_literals;
-using nodes::os::InodePtr;
+using kernel::InodePtr;
 using States = std::set<std::string>;
 
 /// A disk without programs. Each letter of a file's content stands for half a block.
 struct ModelDisk {
   static constexpr std::size_t letter_size = 2048;
-  explicit ModelDisk(DiskModel model) : kernel(nodes::MachineSetup{.disk_model = model}) {}
+  explicit ModelDisk(DiskModel model) : kernel(kernel::MachineSetup{.disk_model = model}) {}
 
-  nodes::os::Kernel kernel;
-  nodes::os::FileSystem::Parts& files = kernel.files->parts();
-  nodes::os::SimulatedDisk& disk = files.disk;
+  kernel::Kernel kernel;
+  kernel::FileSystem::Parts& files = kernel.files->parts();
+  kernel::SimulatedDisk& disk = files.disk;
   InodePtr top{};
 
-  nodes::os::PathEnd at(const std::string& path) { return files.tree.search(top, path, {}, nullptr); }
+  kernel::PathEnd at(const std::string& path) { return files.tree.search(top, path, {}, nullptr); }
   void mkdir(const std::string& path) { files.create(files.kernel.init, at(path), S_IFDIR | 0700); }
   void append(const std::string& path, const std::string& letters) {
     const InodePtr file = at(path).inode ? at(path).inode : files.create(files.kernel.init, at(path), S_IFREG | 0600);
@@ -55,7 +55,7 @@ struct ModelDisk {
 
   /// Runs the script in a new directory with the synced file "a=o", and cuts the power.
   std::string crash_after(const std::function<void(ModelDisk&)>& script) {
-    top = files.tree.make(S_IFDIR | 0700, nodes::os::Volume::Disk);
+    top = files.tree.make(S_IFDIR | 0700, kernel::Volume::Disk);
     top->links = 1;
     append("a", "o");
     disk.sync_at_once();

@@ -11,14 +11,14 @@
 namespace faultline::linux_test {
 namespace {
 
-using nodes::os::InodePtr;
+using kernel::InodePtr;
 using Outcomes = std::set<std::string>;
 
 /// A disk without programs, with one file.
 struct BareDisk {
-  nodes::os::Kernel kernel{MachineSetup{}};
-  nodes::os::FileSystem::Parts& files = kernel.files->parts();
-  nodes::os::SimulatedDisk& disk = files.disk;
+  kernel::Kernel kernel{MachineSetup{}};
+  kernel::FileSystem::Parts& files = kernel.files->parts();
+  kernel::SimulatedDisk& disk = files.disk;
   InodePtr file = files.create(kernel.init, files.tree.search(files.tree.root, "/data/a", {}, nullptr), S_IFREG | 0600);
 
   std::string bytes() const { return file->bytes->read(0, SIZE_MAX); }
@@ -138,7 +138,7 @@ TEST_CASE("after a loss of power each sector is as it was at some time since the
       const std::uint64_t kind = draws.below(8), at = draws.below(3000), size = 1 + draws.below(1200);
       if (kind == 0) bare.disk.resize(bare.file, at);
       else if (kind == 1) bare.disk.sync_at_once();
-      else bare.disk.write(bare.file, at, nodes::os::random_bytes(draws, size));
+      else bare.disk.write(bare.file, at, kernel::random_bytes(draws, size));
       if (kind == 1) versions.clear();
       versions.push_back(bare.bytes());
     }
@@ -237,7 +237,7 @@ TEST_CASE("a full disk takes the part of a write that needs no new block") {
   bare.disk.condition.is_full = true;
   CHECK(bare.disk.write(bare.file, 100, std::string(8000, 'b')) == 3996);
   CHECK(bare.disk.failures == std::set<std::string>{"full"});
-  CHECK_THROWS_AS(bare.disk.write(bare.file, 4096, "b"), nodes::os::Errno);
+  CHECK_THROWS_AS(bare.disk.write(bare.file, 4096, "b"), kernel::Errno);
 }
 
 TEST_CASE("on a full disk, zeros need space before they replace data, and a mapping that needs space is a gap") {

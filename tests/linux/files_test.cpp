@@ -154,7 +154,7 @@ struct FolderOfStores : HostFolder {
   ~FolderOfStores() { setenv("TMPDIR", before.c_str(), 1); }
 
   std::string leave(const std::string& suffix, const std::vector<std::string>& files) const {
-    const fs::path folder = path + "/" + std::string(nodes::os::Store::prefix) + suffix;
+    const fs::path folder = path + "/" + std::string(kernel::Store::prefix) + suffix;
     fs::create_directory(folder);
     for (const std::string& file : files) std::ofstream(folder / file) << "x";
     return folder;
@@ -166,7 +166,7 @@ TEST_CASE("the janitor of a new store does not keep its owner's locks held") {
   for (int round = 0; round < 20; ++round) {
     const int lock = open(stores.path.c_str(), O_RDONLY | O_CLOEXEC);
     REQUIRE(flock(lock, LOCK_EX | LOCK_NB) == 0);
-    const nodes::os::Janitor janitor([](const std::vector<std::string>&) {});
+    const kernel::Janitor janitor([](const std::vector<std::string>&) {});
     close(lock);
     const int again = open(stores.path.c_str(), O_RDONLY | O_CLOEXEC);
     CHECK(flock(again, LOCK_EX | LOCK_NB) == 0);
@@ -182,11 +182,11 @@ TEST_CASE("a store is removed at its end, and an abandoned one by the next store
   const int lock = open(dying.c_str(), O_RDONLY | O_CLOEXEC);
   REQUIRE(flock(lock, LOCK_EX) == 0);
   {
-    nodes::os::Store used;
+    kernel::Store used;
     CHECK(!fs::exists(abandoned));
     CHECK(!fs::exists(unfinished));
     const std::string file = used.path() + "/" + used.create();
-    const nodes::os::Store next;
+    const kernel::Store next;
     CHECK(fs::exists(file));
     CHECK(fs::exists(dying));
     close(lock);

@@ -23,7 +23,7 @@ TEST_CASE("a line without its end comes out as a copy, and later as a whole") {
     const Time end = cluster.now + 1s;
     for (std::optional<Time> wakes = cluster.now; wakes && *wakes < end;) {
       cluster.now = *wakes;
-      const nodes::MachineOutput output = cluster[0].go_on();
+      const kernel::MachineOutput output = cluster[0].go_on();
       for (const auto& line : output.texts) lines += line.text + "\n";
       for (const auto& line : output.unfinished) lines += line.text + "...";
       wakes = output.wakes;
@@ -40,14 +40,14 @@ TEST_CASE("a line without its end comes out as a copy, and later as a whole") {
 }
 
 TEST_CASE("a gap names the constants that Faultline knows") {
-  CHECK(nodes::os::name_of_socket_option(270, 11) == "NETLINK_EXT_ACK of level SOL_NETLINK");
-  CHECK(nodes::os::name_of_socket_option(6, 999) == "999 of level SOL_TCP");
-  CHECK(nodes::os::name_of_socket_option(999, 1) == "1 of level 999");
-  CHECK(nodes::os::name_of_control_message(1, 2) == "SCM_CREDENTIALS of level SOL_SOCKET");
-  CHECK(nodes::os::name_of_socket_request(0x8946) == "SIOCETHTOOL");
-  CHECK(nodes::os::name_of_netlink_request(26) == "RTM_GETROUTE");
-  CHECK(nodes::os::name_of_fcntl_command(8) == "F_SETOWN");
-  CHECK(nodes::os::unsupported_prctl_option(22).value() == "PR_SET_SECCOMP");
+  CHECK(kernel::name_of_socket_option(270, 11) == "NETLINK_EXT_ACK of level SOL_NETLINK");
+  CHECK(kernel::name_of_socket_option(6, 999) == "999 of level SOL_TCP");
+  CHECK(kernel::name_of_socket_option(999, 1) == "1 of level 999");
+  CHECK(kernel::name_of_control_message(1, 2) == "SCM_CREDENTIALS of level SOL_SOCKET");
+  CHECK(kernel::name_of_socket_request(0x8946) == "SIOCETHTOOL");
+  CHECK(kernel::name_of_netlink_request(26) == "RTM_GETROUTE");
+  CHECK(kernel::name_of_fcntl_command(8) == "F_SETOWN");
+  CHECK(kernel::unsupported_prctl_option(22).value() == "PR_SET_SECCOMP");
 }
 
 TEST_CASE("a step of the wall clock moves the deadlines on this clock, and no durations") {

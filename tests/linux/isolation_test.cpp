@@ -127,7 +127,7 @@ TEST_CASE("one sentence names what the host forbids") {
                                        std::pair<int, std::string>{SYS_seccomp, "seccomp"});
   const std::string sentence = text_from_fork([number = number](const auto&) {
     forbid_call(number);
-    nodes::os::spawn_isolated(nullptr, nullptr);
+    kernel::spawn_isolated(nullptr, nullptr);
   });
   CHECK_THAT(sentence, Catch::StartsWith("machines cannot run: this system forbids " + name));
 }
@@ -156,16 +156,16 @@ TEST_CASE("std::random_device follows the seed also on a host that cannot trap c
 TEST_CASE("a std::random_device without a symbol is detected") {
   Dl_info library{};
   REQUIRE(dladdr(dlsym(RTLD_DEFAULT, "_ZNSt13random_device9_M_getvalEv"), &library) != 0);
-  CHECK(nodes::os::find_random_device(library.dli_fname).offset);
+  CHECK(kernel::find_random_device(library.dli_fname).offset);
   std::string bytes = (std::ostringstream() << std::ifstream(library.dli_fname).rdbuf()).str();
   for (std::size_t at = bytes.find("_M_getval"); at != std::string::npos; at = bytes.find("_M_getval")) bytes[at] = 'x';
   const auto path = std::filesystem::temp_directory_path() / ("faultline-library-" + std::to_string(getpid()));
   std::ofstream(path) << bytes;
-  const auto found = nodes::os::find_random_device(path);
+  const auto found = kernel::find_random_device(path);
   std::filesystem::remove(path);
   CHECK(!found.offset);
   CHECK(found.is_without_symbol);
-  CHECK(!nodes::os::find_random_device("/bin/sh").is_without_symbol);
+  CHECK(!kernel::find_random_device("/bin/sh").is_without_symbol);
 }
 
 TEST_CASE("a forked worker has a watchdog of its own") {

@@ -27,7 +27,7 @@ TEST_CASE("a command that cannot start names the program and the cause") {
   cluster.run_for(1s);
   const auto fails = [&](const std::string& program, const std::string& cause) {
     CHECK_THROWS_WITH(cluster.start(0, {program}), "cannot start \"" + program + "\": " + cause);
-    CHECK_THROWS_AS(cluster.start(0, {program}), nodes::CannotStart);
+    CHECK_THROWS_AS(cluster.start(0, {program}), kernel::CannotStart);
   };
   fails("missing", "it is in no directory of PATH, which is /usr/local/bin:/usr/bin:/bin");
   fails("./missing", "./missing does not exist on the machine");
@@ -81,7 +81,7 @@ TEST_CASE("a machine names the calls of newer kernels that it has refused, but f
 }
 
 TEST_CASE("a call without a handler is a gap, and records change no digest") {
-  std::vector<nodes::CallRecord> records;
+  std::vector<kernel::CallRecord> records;
   Cluster recorded(1), plain(1);
   recorded[0].record_calls(&records);
   for (Cluster* cluster : {&recorded, &plain}) {

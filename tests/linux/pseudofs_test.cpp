@@ -21,8 +21,8 @@ TEST_CASE("the CPU topology follows the machine's CPU count") {
   Cluster cluster(1, 1, [](MachineSetup& setup) { setup.cpus = 40; });
   CHECK(run_steps(cluster, {"enter /sys/devices/system/cpu/cpu39/topology", "print core_cpus",
                             "print package_cpus_list"}) == "core_cpus=80,00000000\n\npackage_cpus_list=0-39\n\n");
-  CHECK(nodes::os::cpu_list_text(0b100111) == "0-2,5");
-  CHECK(nodes::os::cpu_list_text(~0UL) == "0-63");
+  CHECK(kernel::cpu_list_text(0b100111) == "0-2,5");
+  CHECK(kernel::cpu_list_text(~0UL) == "0-63");
 }
 
 TEST_CASE("every file of /proc and /sys is readable, and has the same content in a second run") {
@@ -51,10 +51,10 @@ TEST_CASE("the boot ID survives a kill but not power loss") {
 }
 
 TEST_CASE("a missing system path is recorded, unless Linux would lack it too") {
-  nodes::os::Kernel kernel{MachineSetup{}};
+  kernel::Kernel kernel{MachineSetup{}};
   for (const char* const path : {"/proc/self/pagemap", "/sys/firmware/efi", "/dev/kvm", "/proc/77/stat", "/dev/fd/9",
                                  "/dev/pts/3", "/dev/shm/a", "/data/a"})
-    CHECK_THROWS_AS(kernel.files->open(kernel.init, path, O_RDONLY), nodes::os::Errno);
+    CHECK_THROWS_AS(kernel.files->open(kernel.init, path, O_RDONLY), kernel::Errno);
   CHECK(kernel.missing_features == std::set<std::string>{"/dev/kvm", "/proc/self/pagemap", "/sys/firmware/efi"});
 }
 

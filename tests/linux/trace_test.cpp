@@ -78,11 +78,11 @@ TEST_CASE("std::random_device and AT_RANDOM follow the seed") {
 TEST_CASE("programs see the CPU profile exactly if the machine says so") {
   const std::string seen = run_traced_case("trace_cpu_brand").output;
   REQUIRE(!seen.empty());
-  CHECK((seen == nodes::os::cpu_model_name() + " 2\n") == Machine::has_fixed_cpu());
+  CHECK((seen == kernel::cpu_model_name() + " 2\n") == Machine::has_fixed_cpu());
 }
 
 TEST_CASE("the CPU profile is encoded as cpuid specifies, and omits hardware randomness") {
-  using nodes::os::cpuid_of_profile;
+  using kernel::cpuid_of_profile;
   const auto vendor = cpuid_of_profile(0, 0), cache = cpuid_of_profile(4, 3);
   CHECK(std::array{vendor.ebx, vendor.edx, vendor.ecx} ==
         std::array<std::uint32_t, 3>{signature_INTEL_ebx, signature_INTEL_edx, signature_INTEL_ecx});

@@ -23,7 +23,7 @@ target_include_directories(program PRIVATE . ${PROJECT_BINARY_DIR}/generated)
 """,
     "cli/main.cpp": """#include <cstdio>
 #include "run/console/usage.hpp"
-int main() { std::printf("%s", faultline::tools::version_and_commit().c_str()); }
+int main() { std::printf("%s", faultline::version_and_commit().c_str()); }
 """,
     "sim/other.hpp": "",
     ".gitignore": "build\n",

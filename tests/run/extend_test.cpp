@@ -7,7 +7,6 @@
 #include "tests/support/folder.hpp"
 
 using namespace faultline;
-using namespace faultline::tools;
 using faultline::testing::Folder;
 
 namespace {

@@ -7,7 +7,7 @@
 #include <csignal>
 #include <thread>
 
-namespace faultline::tools {
+namespace faultline {
 
 TEST_CASE("a second signal is fatal, unless it follows the first at once") {
   const bool is_late = GENERATE(false, true);
@@ -24,4 +24,4 @@ TEST_CASE("a second signal is fatal, unless it follows the first at once") {
   CHECK(status == (is_late ? SIGTERM : 0));
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

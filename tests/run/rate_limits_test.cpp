@@ -8,7 +8,7 @@
 #include "protocols/catalog.hpp"
 #include "run/load/load.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 namespace {
 
 using Catch::Matchers::Contains;
@@ -76,4 +76,4 @@ TEST_CASE("each endless period is a parameter of an algorithm") {
   }
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

@@ -6,7 +6,7 @@
 #include "run/console/console.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 TEST_CASE("without a terminal, progress is logged once per interval") {
   std::ostringstream log;
@@ -41,4 +41,4 @@ TEST_CASE("a printed command line names a file whose name a terminal cannot show
   CHECK(faultline::quoted("café") == "'café'");
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

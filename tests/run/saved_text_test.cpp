@@ -9,7 +9,6 @@
 #include "tests/support/saved_forms.hpp"
 
 using namespace faultline;
-using namespace faultline::tools;
 using Catch::Contains;
 using faultline::command::call;
 using faultline::testing::Folder;

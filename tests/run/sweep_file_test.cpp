@@ -43,10 +43,10 @@ struct WithSweepFile {
   std::string out = folder / "runs.csv", first, whole;
 };
 
-tools::Sweep sweep_of_small(std::uint64_t last_seed) {
+Sweep sweep_of_small(std::uint64_t last_seed) {
   know_protocols();
   know_checkers();
-  auto sweep = std::get<tools::Sweep>(tools::make_sweep("scenarios/small.json", {}, {}));
+  auto sweep = std::get<Sweep>(make_sweep("scenarios/small.json", {}, {}));
   sweep.last_seed = last_seed;
   return sweep;
 }
@@ -87,7 +87,7 @@ TEST_CASE_METHOD(WithSweepFile, "a sweep refuses a file that was changed, names 
       {"# mine\n", "it has comments and no header"},
       {first + "0,3,my notes", "line 6 is not a sweep result"},
       {first + "0,my notes", "line 6 is not a sweep result"},
-      {first + std::string(tools::longest_sweep_line + 1, 'x'), "line 6 is longer than 1 MiB"}};
+      {first + std::string(longest_sweep_line + 1, 'x'), "line 6 is longer than 1 MiB"}};
   for (const auto& [text, cause] : cases) {
     const Ran ran = go_on(text);
     CHECK(ran.code == 2);
@@ -186,12 +186,12 @@ TEST_CASE_METHOD(WithSweepFile, "a sweep goes on with a file that lacks the colu
     std::istringstream lines(csv);
     std::string shorter;
     for (std::string line; std::getline(lines, line);) {
-      std::vector<std::string> cells = tools::csv_cells(line);
+      std::vector<std::string> cells = csv_cells(line);
       cells.erase(cells.end() - 5, cells.end() - 3);
       std::string hashed;
       for (std::size_t i = 0; i + 1 < cells.size(); ++i) hashed += cells[i] + '\n';
-      if (!shorter.empty()) cells.back() = tools::sweep_hash(hashed);
-      shorter += tools::csv_line_of(cells);
+      if (!shorter.empty()) cells.back() = sweep_hash(hashed);
+      shorter += csv_line_of(cells);
     }
     return shorter;
   };
@@ -221,10 +221,10 @@ TEST_CASE("the ids of a9898f9 are those of the bytes of a scenario, and today's 
   const auto combination_of = [&](const std::string& text) {
     know_protocols();
     know_checkers();
-    return std::get<tools::Sweep>(tools::make_sweep(folder.write("s.json", text), {}, {})).combinations.at(0);
+    return std::get<Sweep>(make_sweep(folder.write("s.json", text), {}, {})).combinations.at(0);
   };
   const std::string text = read("tests/cli/of_a9898f9/small.json");
-  const tools::Combination saved_by_editor = combination_of("\xef\xbb\xbf" + replaced(text, "\n", "\r\n"));
+  const Combination saved_by_editor = combination_of("\xef\xbb\xbf" + replaced(text, "\n", "\r\n"));
   CHECK(saved_by_editor.id == combination_of(text).id);
   CHECK(saved_by_editor.first_id == "aa5f238b0f43f215");
   folder.write("base.json", text);
@@ -241,14 +241,14 @@ TEST_CASE("no setting is a formula in the file of a sweep, and the sweep goes on
 }
 
 TEST_CASE("a sweep of 2^53 seeds starts at once, and keeps only its first rows") {
-  const tools::Sweep sweep = sweep_of_small(std::uint64_t{1} << 53);
-  tools::SweepResults results(sweep, 10);
+  const Sweep sweep = sweep_of_small(std::uint64_t{1} << 53);
+  SweepResults results(sweep, 10);
   std::atomic<bool> stop = false;
-  const auto take = [&](const tools::SweepRow& row) {
+  const auto take = [&](const SweepRow& row) {
     results.add(row);
     stop = results.runs().size() >= 50;
   };
-  tools::make_missing_runs(sweep, {}, {.stop = &stop, .row = take});
+  make_missing_runs(sweep, {}, {.stop = &stop, .row = take});
   CHECK(results.runs().count_ranges() == 1);
   CHECK(results.tallies().at(0).verdicts.at("ok") >= 50);
   REQUIRE(results.sorted_rows().size() == 10);
@@ -256,7 +256,7 @@ TEST_CASE("a sweep of 2^53 seeds starts at once, and keeps only its first rows")
 }
 
 TEST_CASE("a set of runs has the numbers that were inserted, in any order") {
-  tools::RunSet runs;
+  RunSet runs;
   std::set<std::uint64_t> plain;
   for (std::uint64_t i = 0; i < 300; ++i) {
     const std::uint64_t number = (i * i * 7 + i * 13) % 101;

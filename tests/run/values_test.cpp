@@ -11,10 +11,10 @@
 #include "tests/cli/command.hpp"
 
 namespace {
+using faultline::Better;
+using faultline::RunValue;
 using faultline::command::call;
 using faultline::command::Folder;
-using faultline::tools::Better;
-using faultline::tools::RunValue;
 
 /// The values that rank systems, and the direction in which they are better.
 const std::map<std::string, Better> ranking_values{
@@ -96,12 +96,12 @@ std::vector<std::map<std::string, double>> sweep_lengths(const WorseningScenario
   std::istringstream lines(faultline::command::read(out));
   std::string line;
   std::getline(lines, line);
-  const std::vector<std::string> header = faultline::tools::csv_cells(line);
+  const std::vector<std::string> header = faultline::csv_cells(line);
   std::vector<std::map<std::string, double>> runs;
   while (std::getline(lines, line)) {
-    const std::vector<std::string> cells = faultline::tools::csv_cells(line);
+    const std::vector<std::string> cells = faultline::csv_cells(line);
     auto& run = runs.emplace_back();
-    for (const RunValue& value : faultline::tools::values_of({})) {
+    for (const RunValue& value : faultline::values_of({})) {
       const std::string& cell = cells.at(std::ranges::find(header, column_name(value)) - header.begin());
       run[value.name] = cell.empty() ? std::nan("") : std::stod(cell);
     }
@@ -124,7 +124,7 @@ double badness(double value, Better better) {
 }  // namespace
 
 TEST_CASE("each value of a sweep ranks systems, or is known to count results or events") {
-  const std::vector<RunValue> values = faultline::tools::values_of({});
+  const std::vector<RunValue> values = faultline::values_of({});
   CHECK(values.size() == ranking_values.size() + other_results.size() + counts_of_events.size());
   for (const RunValue& value : values) {
     INFO(value.name << " must be in one list of this file");

@@ -7,7 +7,7 @@
 #include "run/load/load.hpp"
 #include "tests/support/folder.hpp"
 
-namespace faultline::tools {
+namespace faultline {
 
 TEST_CASE("a file that may be written but not replaced gets the output") {
   constexpr uid_t nobody_user = 65534;
@@ -30,4 +30,4 @@ TEST_CASE("a file that may be written but not replaced gets the output") {
   CHECK(std::distance(std::filesystem::directory_iterator(folder / ""), {}) == 1);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline

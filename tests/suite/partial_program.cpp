@@ -46,8 +46,8 @@ void print_checkers(const Algorithm& algorithm) {
 void run_partially(const std::vector<std::string>& arguments) {
   for (const std::string& file : std::span(arguments).subspan(3)) know_checkers_of_file(file);
   std::istringstream needs(arguments[2]);
-  tools::Modules modules;
-  tools::enable_on_demand_build(modules, arguments[1], {std::istream_iterator<std::string>(needs), {}});
+  Modules modules;
+  cli::enable_on_demand_build(modules, arguments[1], {std::istream_iterator<std::string>(needs), {}});
   Scenario scenario;
   scenario.protocol.algorithm = arguments[0];
   modules.on_demand->for_scenario(scenario);

@@ -11,7 +11,7 @@
 #include "run/console/console.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 namespace {
 
 /// A time in which a process took no step, or in which links were cut.
@@ -206,4 +206,4 @@ Chapter tell_decisions(const ToldRun& run) {
   return chapter;
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace faultline::tools::story_lines {
+namespace faultline::explain::story_lines {
 
 /// The time from the nearest timer among the causes of the line's event to the line. 0 if there is no such timer.
 static Duration length_of_campaign(const StoryLine& line, const RunLog& log) {
@@ -32,4 +32,4 @@ std::size_t find_end_of_outage(const std::vector<StoryLine>& lines, std::size_t 
   return found;
 }
 
-}  // namespace faultline::tools::story_lines
+}  // namespace faultline::explain::story_lines

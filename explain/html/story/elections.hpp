@@ -2,7 +2,7 @@
 #pragma once
 #include "explain/html/story/page_story.hpp"
 
-namespace faultline::tools::story_lines {
+namespace faultline::explain::story_lines {
 
 /// Lets the line point at the election. Its window then begins just before the time-out whose messages led there, if
 /// there was one. `end` is that of the run.
@@ -12,4 +12,4 @@ void show_election(StoryLine&, const Leadership&, const RunLog&, Time end);
 /// window of a whole outage, an election would be too narrow to read.
 std::size_t find_end_of_outage(const std::vector<StoryLine>&, std::size_t outage, const RunLog&);
 
-}  // namespace faultline::tools::story_lines
+}  // namespace faultline::explain::story_lines

@@ -4,7 +4,7 @@
 
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 
 const PortInfo& ToldRun::port() const { return *loaded.deployment.main()->root().algorithm->port; }
 
@@ -42,7 +42,7 @@ std::string_view ToldRun::body(std::size_t position) const { return log.bodies.t
 std::string ToldRun::name(ProcessId p) const { return names({p}); }
 
 std::string ToldRun::names(const std::vector<ProcessId>& all) const {
-  return explain::list_processes(loaded.scenario.processes, result.machine_names, all);
+  return list_processes(loaded.scenario.processes, result.machine_names, all);
 }
 
 StoryLine ToldRun::line_at(std::size_t position, std::string text) const {
@@ -82,4 +82,4 @@ Chapter tell_families(const ToldRun& run) {
   return all;
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

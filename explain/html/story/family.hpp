@@ -3,7 +3,7 @@
 #pragma once
 #include "explain/html/story/page_story.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 
 /// A measured run, and what all families need to tell it.
 struct ToldRun {
@@ -61,4 +61,4 @@ Chapter tell_outputs(const ToldRun&);
 /// The sentences of all families, and the headline of the first family that has one.
 Chapter tell_families(const ToldRun&);
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

@@ -7,7 +7,7 @@
 #include "explain/html/story/story_lines.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 namespace {
 using namespace std::chrono_literals;
 
@@ -134,4 +134,4 @@ void open_at_cause(const Run& run, Time end, Story& story) {
   story.opening = static_cast<std::size_t>(cause - story.lines.data());
 }
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -3,7 +3,7 @@
 #include "explain/html/story/page_story.hpp"
 #include "explain/timeline/timeline.hpp"
 
-namespace faultline::tools::explain {
+namespace faultline::explain {
 
 /// Appends the sentences for the entries. Windows stop at `end`, the end of the run.
 void add_html_lines(const Run&, const Timeline&, Time end, std::vector<StoryLine>&);
@@ -15,4 +15,4 @@ std::vector<StoryPart> violation_parts(const Run&, const Finding&);
 /// of such a wait is the rest of the run, in which no message can be read.
 void open_at_cause(const Run&, Time end, Story&);
 
-}  // namespace faultline::tools::explain
+}  // namespace faultline::explain

@@ -6,7 +6,7 @@
 #include "run/trace/live_names.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// For each message of the copy of a twin: the message of the same type, receiver and number that the original sent.
 static std::map<std::size_t, std::size_t> originals_of_messages(const RunLog& log, const Processes& processes) {
@@ -85,4 +85,4 @@ std::vector<ToldLie> first_lies(const RunLog& log, const Processes& processes) {
   return lies;
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

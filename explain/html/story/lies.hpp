@@ -3,7 +3,7 @@
 #include "explain/html/story/page_story.hpp"
 #include "sim/scenario/scenario.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 struct ToldLie {
   std::size_t event;      ///< the lie arrives
@@ -15,4 +15,4 @@ struct ToldLie {
 /// messages of one type.
 std::vector<ToldLie> first_lies(const RunLog&, const Processes&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

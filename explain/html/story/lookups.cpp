@@ -5,7 +5,7 @@
 #include "explain/html/story/story_lines.hpp"
 #include "protocols/overlays/ports.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 namespace {
 
 double place_on_ring(ProcessId p) { return static_cast<double>(peer_overlay::id_of(p)) * 0x1p-64; }
@@ -51,4 +51,4 @@ Chapter tell_lookups(const ToldRun& run) {
   return {.lines = {std::move(line)}};
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

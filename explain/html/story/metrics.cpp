@@ -2,7 +2,7 @@
 #include "explain/html/story/family.hpp"
 #include "run/console/measured_text.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 
 Chapter tell_metrics(const ToldRun& run) {
   if (run.measured.metrics.empty()) return {};
@@ -11,4 +11,4 @@ Chapter tell_metrics(const ToldRun& run) {
   return {.lines = {std::move(line)}};
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

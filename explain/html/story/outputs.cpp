@@ -10,7 +10,7 @@
 #include "run/system/system_under_test.hpp"
 #include "run/trace/live_names.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 
 Chapter tell_outputs(const ToldRun& run) {
   const Measurements& m = run.measured;
@@ -48,4 +48,4 @@ Chapter tell_outputs(const ToldRun& run) {
   return chapter;
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

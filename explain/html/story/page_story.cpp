@@ -19,7 +19,7 @@
 #include "run/trace/machine_vocabulary.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 using namespace std::chrono_literals;
 using story_lines::is_to_the_end, story_lines::no_answer_in_words;
@@ -40,7 +40,7 @@ class RunSummary {
 
   Story tell() {
     if (const auto line = families::tell_first_request(run_)) story_.lines.push_back(*line);
-    explain::add_html_lines(explained_, explain::build_timeline(explained_), m_.end, story_.lines);
+    add_html_lines(explained_, build_timeline(explained_), m_.end, story_.lines);
     tell_lies();
     tell_outage();
     tell_unlucky_client();
@@ -59,7 +59,7 @@ class RunSummary {
     story_.opening = story_lines::find_opening(story_.lines, check, opening_ ? opening_ : lie);
     if (opening_ && opening_ == answer_after_outage_)
       story_.opening = story_lines::find_end_of_outage(story_.lines, story_.opening, log_);
-    explain::open_at_cause(explained_, m_.end, story_);
+    open_at_cause(explained_, m_.end, story_);
     add_notes_to_violations(loaded_, result_, log_, story_);
     story_lines::move_rows_to_parts(story_.lines);
     return std::move(story_);
@@ -81,8 +81,7 @@ class RunSummary {
   bool has_error_response(const Outage& o) const {
     return std::ranges::any_of(m_.operations, [&](const ClientOperation& each) {
       return !each.is_answered() && each.due <= o.to && each.ended >= o.from &&
-             (!o.client || o.client == each.client) &&
-             explain::find_error_response(log_, each.client, each.due, each.ended);
+             (!o.client || o.client == each.client) && find_error_response(log_, each.client, each.due, each.ended);
     });
   }
   std::string response_in(const Outage& o) const { return has_error_response(o) ? "successful response" : "response"; }
@@ -250,7 +249,7 @@ class RunSummary {
     if (violated.check == check_of_client_history && log_.operations && !log_.operations->summary().empty())
       return result_.machine_names.capitalize(log_.operations->summary()) + ".";
     std::string text;
-    for (const StoryPart& part : explain::violation_parts(explained_, violated)) text += part.text;
+    for (const StoryPart& part : violation_parts(explained_, violated)) text += part.text;
     text.pop_back();  // the full stop
     text = shortened(text, 110 + system_.words().longest_value);
     return text.ends_with("...") ? text : text + ".";
@@ -297,7 +296,7 @@ class RunSummary {
   const Measurements& m_;
   const RunLog& log_;
   const SystemUnderTest& system_ = system_of(loaded_.scenario);
-  const explain::Run explained_{loaded_.scenario, result_, log_};
+  const Run explained_{loaded_.scenario, result_, log_};
   const families::ToldRun run_{loaded_, result_, m_, log_};
   families::Chapter family_;
   Story story_;
@@ -314,4 +313,4 @@ Story tell_story(const Loaded& loaded, const RunResult& result, const RunLog& lo
   return RunSummary(loaded, result, log).tell();
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

@@ -8,7 +8,7 @@
 #include "run/single/run_scenario.hpp"
 #include "sim/fault/fault.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 
 /// What a sentence is about. The page gives each tone a colour. If there are too many sentences, those with the last
 /// tones go first.
@@ -63,4 +63,4 @@ struct Story {
 /// The run must have been measured (ScenarioRunOptions::measure).
 Story tell_story(const Loaded&, const RunResult&, const RunLog&);
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

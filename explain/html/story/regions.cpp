@@ -8,7 +8,7 @@
 #include "run/console/measured_text.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 namespace {
 
 StoryLine tell_places(const ToldRun& run) {
@@ -67,4 +67,4 @@ Chapter tell_regions(const ToldRun& run) {
   return chapter;
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

@@ -10,7 +10,7 @@
 #include "run/trace/text.hpp"
 #include "sim/core/words.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 namespace {
 
 /// The number of updates of each process that a replica has seen.
@@ -271,4 +271,4 @@ Chapter tell_replicas(const ToldRun& run) {
   return run.measured.lacking_updates ? ReplicaStory(run).tell() : Chapter{};
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

@@ -12,7 +12,7 @@
 #include "run/system/system_under_test.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 namespace {
 
 /// Final reads are counted apart, as in the size of a shrunk scenario.
@@ -69,7 +69,7 @@ void tell_missing_answers(const ToldRun& run, Chapter& chapter) {
     const bool is_recent = o.result == OperationResult::Open && m.end - o.due <= usual;
     recent += is_recent;
     if (is_recent || (!is_given_up && !is_refused && o.result != OperationResult::Open)) continue;
-    const auto* const error = explain::find_error_response(run.log, o.client, o.due, o.ended);
+    const auto* const error = find_error_response(run.log, o.client, o.due, o.ended);
     if (error) errors.push_back(error->response);
     given_up += is_given_up && !error;
     refused += is_refused;
@@ -193,4 +193,4 @@ Chapter tell_requests(const ToldRun& run) {
   return chapter;
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

@@ -7,7 +7,7 @@
 #include "run/console/console.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 namespace {
 
 struct SpreadMessage {
@@ -126,4 +126,4 @@ Chapter tell_spreading(const ToldRun& run) {
   return chapter;
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

@@ -7,7 +7,7 @@
 #include "run/console/console.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 namespace {
 
 /// A get or a put that was answered.
@@ -102,4 +102,4 @@ Chapter tell_stale_reads(const ToldRun& run) {
   return chapter;
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

@@ -10,7 +10,7 @@
 #include "run/system/system_under_test.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::story_lines {
+namespace faultline::explain::story_lines {
 
 constexpr std::size_t most_lines = 10, most_violations = 4;
 
@@ -167,4 +167,4 @@ std::size_t find_opening(const std::vector<StoryLine>& lines, const std::string&
   return find(has(Tone::Fault)).value_or(0);
 }
 
-}  // namespace faultline::tools::story_lines
+}  // namespace faultline::explain::story_lines

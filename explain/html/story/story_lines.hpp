@@ -3,7 +3,7 @@
 #include "explain/html/story/page_story.hpp"
 #include "explain/timeline/emphasis.hpp"
 
-namespace faultline::tools::story_lines {
+namespace faultline::explain::story_lines {
 
 /// "3.324 s": always in seconds, so that a reader can compare times.
 std::string moment(Time);
@@ -39,4 +39,4 @@ void move_rows_to_parts(std::vector<StoryLine>& lines);
 /// headline that tells no violation, such as a lie.
 std::size_t find_opening(const std::vector<StoryLine>& lines, const std::string& check, std::optional<std::size_t> lie);
 
-}  // namespace faultline::tools::story_lines
+}  // namespace faultline::explain::story_lines

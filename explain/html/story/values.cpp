@@ -6,7 +6,7 @@
 #include "run/console/console.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 namespace {
 
 std::string without_type_names(const nlohmann::ordered_json& value) {
@@ -95,4 +95,4 @@ std::vector<StoryRow> rows_of(const ToldRun& run, const std::vector<Holders>& gr
   return rows;
 }
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

@@ -4,7 +4,7 @@
 
 #include "explain/html/story/family.hpp"
 
-namespace faultline::tools::families {
+namespace faultline::explain::families {
 
 /// The JSON of the last field of a JSON object. Returns the whole text if that is no object.
 std::string_view last_field(std::string_view object);
@@ -29,4 +29,4 @@ std::vector<Holders> group_by_value(const ToldRun&, const std::map<ProcessId, st
 /// A row for each of the largest groups, and one for the rest.
 std::vector<StoryRow> rows_of(const ToldRun&, const std::vector<Holders>&);
 
-}  // namespace faultline::tools::families
+}  // namespace faultline::explain::families

@@ -8,7 +8,7 @@
 #include "explain/timeline/steps.hpp"
 #include "run/trace/text.hpp"
 
-namespace faultline::tools {
+namespace faultline::explain {
 namespace {
 
 /// The violation whose sentence the line has.
@@ -60,7 +60,7 @@ void add_notes_to_violations(const Loaded& loaded, const RunResult& result, cons
   std::vector<violation::Notes> notes(story.lines.size());
   for (std::size_t i = 0; i < notes.size(); ++i)
     if (const Finding* violated = find_violation_of_line(story.lines[i], result, log))
-      notes[i] = explain::notes_on(*violated, loaded, result, log, story_lines::moment);
+      notes[i] = notes_on(*violated, loaded, result, log, story_lines::moment);
 
   const auto summed_up = std::ranges::find_if(notes, [](const auto& one) { return !one.summary.empty(); });
   if (summed_up != notes.end()) {
@@ -78,4 +78,4 @@ void add_notes_to_violations(const Loaded& loaded, const RunResult& result, cons
   for (std::size_t line = 0; line < notes.size(); ++line) add_rows(line);
 }
 
-}  // namespace faultline::tools
+}  // namespace faultline::explain

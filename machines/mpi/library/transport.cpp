@@ -19,7 +19,7 @@
 namespace faultline::libmpi {
 namespace {
 using namespace std::chrono_literals;
-using nodes::ChannelRequest;
+using kernel::ChannelRequest;
 
 /// A polling loop cannot tell whether it waits for a message, for a time, or for a count of iterations. Its pauses grow
 /// with the time that it has been idle, so a timeout is late by an eighth at most. Without a syscall in between nothing
@@ -65,7 +65,7 @@ int number_in_environment(const char* name) {
 }
 
 Job join_job() {
-  transport.channel = open(nodes::path_of_channel, O_RDWR | O_CLOEXEC);
+  transport.channel = open(kernel::path_of_channel, O_RDWR | O_CLOEXEC);
   const Job joined{number_in_environment(nodes::variable_of_rank), number_in_environment(nodes::variable_of_job_size),
                    static_cast<std::size_t>(number_in_environment(nodes::variable_of_eager_limit))};
   if (transport.channel >= 0 && joined.size > 0) return joined;
@@ -73,7 +73,7 @@ Job join_job() {
   _exit(1);
 }
 
-long call_channel(ChannelRequest request, std::string_view data, nodes::ChannelCall arguments = {}) {
+long call_channel(ChannelRequest request, std::string_view data, kernel::ChannelCall arguments = {}) {
   job();
   arguments.data = reinterpret_cast<std::uint64_t>(data.data());
   arguments.size = data.size();
@@ -124,7 +124,7 @@ bool handle_frames() {
 
 /// Other threads wake for the same input, and check their conditions after this one has handled it.
 void block(const std::string& activity, std::chrono::nanoseconds timeout = -1ns) {
-  const nodes::ChannelCall wait{.caller = native_caller(), .received = transport.received, .timeout = timeout.count()};
+  const kernel::ChannelCall wait{.caller = native_caller(), .received = transport.received, .timeout = timeout.count()};
   const std::string& line = current_call().script_line;
   const std::string text = activity + (line.empty() ? "" : " at " + line) +
                            (activity.empty() || timeout >= 0ns ? "" : describe_unreceived_messages());
