@@ -3,9 +3,9 @@
 #include <filesystem>
 
 #include "cli/command_line/command.hpp"
+#include "cli/command_line/snapshot_report.hpp"
 #include "cli/describe/descriptions.hpp"
 #include "cli/fuzz/command.hpp"
-#include "cli/fuzz/snapshot_report.hpp"
 #include "nodes/is_node_program.hpp"
 #include "run/console/time_limit.hpp"
 #include "run/load/scenario_files.hpp"

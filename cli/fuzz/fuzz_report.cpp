@@ -6,9 +6,9 @@
 #include <set>
 #include <sstream>
 
+#include "cli/command_line/snapshot_report.hpp"
 #include "cli/fuzz/failure.hpp"
 #include "cli/fuzz/open_runs.hpp"
-#include "cli/fuzz/snapshot_report.hpp"
 #include "cli/fuzz/tried_calls_report.hpp"
 #include "cli/fuzz/tried_report.hpp"
 #include "cli/fuzz/tried_syscalls_report.hpp"

@@ -1,8 +1,8 @@
 // faultline run: runs a scenario once, or once for each of many seeds.
 #include "cli/run/command.hpp"
 #include "cli/command_line/command.hpp"
+#include "cli/command_line/snapshot_report.hpp"
 #include "cli/command_line/suite_options.hpp"
-#include "cli/fuzz/snapshot_report.hpp"
 #include "cli/run/machine_options.hpp"
 #include "run/console/standby.hpp"
 #include "run/console/time_limit.hpp"

@@ -5,11 +5,11 @@
 #include <ostream>
 
 #include "cli/command_line/command.hpp"
+#include "cli/command_line/snapshot_report.hpp"
 #include "cli/describe/descriptions.hpp"
 #include "cli/fuzz/failure.hpp"
 #include "cli/fuzz/fuzz_budget.hpp"
 #include "cli/fuzz/shrunk_failure.hpp"
-#include "cli/fuzz/snapshot_report.hpp"
 #include "explain/summary/report.hpp"
 #include "explain/timeline/text.hpp"
 #include "faults/shrinking/driver.hpp"

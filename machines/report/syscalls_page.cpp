@@ -4,9 +4,9 @@
 #include <ostream>
 #include <vector>
 
+#include "cli/describe/reference_pages.hpp"
 #include "kernel/syscalls.hpp"
 #include "machines/report/machines_report.hpp"
-#include "cli/describe/reference_pages.hpp"
 
 namespace faultline {
 namespace {

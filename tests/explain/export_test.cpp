@@ -35,7 +35,7 @@ std::vector<std::string> lines(const std::string& text) {
   return all;
 }
 
-/// Compares with tests/cli/golden/NAME; with FAULTLINE_GOLDEN=update, writes it instead.
+/// Compares with tests/explain/golden/NAME; with FAULTLINE_GOLDEN=update, writes it instead.
 void check_golden(const std::string& name, const std::string& text) {
   const auto path = std::filesystem::path(__FILE__).parent_path() / "golden" / name;
   if (testing::is_golden_update()) std::ofstream(path) << text;

@@ -65,14 +65,14 @@ class Commit(User):
     def test_it_follows_the_sources_of_the_program(self):
         self.type(f"git init -q && {COMMIT}")
         first = self.head()
-        self.assertEqual(self.build(), (f"7.8.9 ({first})", ["cli.cpp", "main.cpp"]))
+        self.assertEqual(self.build(), (f"7.8.9 ({first})", ["main.cpp", "program.cpp"]))
         self.type(f"echo text >README.md && {COMMIT}")
         self.assertEqual(self.build(), (f"7.8.9 ({first})", []))
         self.type(f"echo // >sim/other.hpp && {COMMIT}")
-        self.assertEqual(self.build(), (f"7.8.9 ({self.head()})", ["cli.cpp"]))
+        self.assertEqual(self.build(), (f"7.8.9 ({self.head()})", ["program.cpp"]))
         self.type("rm sim/other.hpp")
         modified = f"7.8.9 ({self.head()}-modified)"
-        self.assertEqual(self.build(), (modified, ["cli.cpp"]))
+        self.assertEqual(self.build(), (modified, ["program.cpp"]))
         self.type(COMMIT)
         self.assertEqual(self.build(), (modified, []))
 

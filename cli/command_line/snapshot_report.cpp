@@ -1,4 +1,4 @@
-#include "cli/fuzz/snapshot_report.hpp"
+#include "cli/command_line/snapshot_report.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
