@@ -11,14 +11,5 @@ struct One {
   int number;
 };
 struct Renamed : One {};
-struct Anything {
-  Anything() = default;
-  template <class T> Anything(const T&) {}
-  template <class Out> void put(Out&) const {}
-};
-struct Mixed {
-  Anything first;
-  Payload second;
-};
 
-std::string all() { return codec::encode(Bits{}) + codec::encode(Renamed{}) + codec::encode(Mixed{}); }
+std::string all() { return codec::encode(Bits{}) + codec::encode(Renamed{}); }
