@@ -1,4 +1,5 @@
 // compiled_once.inl: the functions of compiled_once.hpp, for the one file that instantiates them.
+#pragma once
 #include "sim/core/compiled_once.hpp"
 
 namespace faultline {
