@@ -17,7 +17,7 @@ import sys
 import tempfile
 import zipfile
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[1]
 LOADED_ON_DEMAND = ["libarchive.so.13"]  # with dlopen(), so ldd does not list it
 GLIBC = re.compile(r"(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|util))\.so\.\d+")
 DT_RELR_GLIBC_MINOR = 36  # the release that introduced the symbol version GLIBC_ABI_DT_RELR

@@ -48,8 +48,8 @@ class Commit(User):
     def setUp(self):
         super().setUp()
         self.folder /= "faultline"
-        copied = ("cmake/version.cmake", "cmake/write_commit.cmake", "run/console/program.cpp", "run/console/program.hpp",
-                  "run/console/usage.hpp")
+        copied = ("cmake/version.cmake", "cmake/write_commit.cmake", "run/console/program.cpp",
+                  "run/console/program.hpp", "run/console/usage.hpp")
         for name, text in {**PROJECT, **{name: (ROOT / name).read_text() for name in copied}}.items():
             (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
             (self.folder / name).write_text(text)
